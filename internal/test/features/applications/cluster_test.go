@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
@@ -20,7 +21,7 @@ const nodes = 3
 
 // start starts nodes whose caches are too small for the rows of a test.
 func start(t *testing.T, store state.Store, hosts cajun.Option) *cajuntest.Cluster {
-	return cajuntest.Start(t, nodes, hosts, cajun.WithState(store), cajun.WithRowCache(16<<10), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	return neutral.Start(t, nodes, hosts, cajun.WithState(store), cajun.WithRowCache(16<<10), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 }
 
 // slow is a store in memory whose commits take time, so that handlers read rows whose commit is on its way.

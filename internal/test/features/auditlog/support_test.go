@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -43,7 +44,7 @@ type bank struct {
 func inBank(t *testing.T, nodes int, test func(*bank)) {
 	bubble.Test(t, func(t *testing.T) {
 		b := &bank{T: t, Program: new(auditlog.Program), store: memstate.New(), ann: cajun.WithPrincipal(t.Context(), "ann")}
-		b.Cluster = cajuntest.Start(t, nodes, append(b.Host(), cajun.WithState(b.store), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+		b.Cluster = neutral.Start(t, nodes, append(b.Host(), cajun.WithState(b.store), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
 		b.client = b.Client()
 		test(b)
 	})

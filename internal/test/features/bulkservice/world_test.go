@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -41,7 +42,7 @@ type world struct {
 func inWorld(t *testing.T, test func(w *world), opts ...cajun.Option) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, ctx: cajun.WithPrincipal(t.Context(), "operator:olga"), invoices: new(homeadmin.Program), accounts: new(auditlog.Program)}
-		w.Cluster = cajuntest.Start(t, 2, append(w.accounts.Host(), w.invoices.Host(), approval.Host(), cajun.Options(opts...))...)
+		w.Cluster = neutral.Start(t, 2, append(w.accounts.Host(), w.invoices.Host(), approval.Host(), cajun.Options(opts...))...)
 		w.api = serviceOf(w.Node(0))
 		test(w)
 	})

@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -59,7 +60,7 @@ func post(t *testing.T, url, body string) string {
 func TestCallersWithoutTheOption(t *testing.T) {
 	web := testserver.FreeAddress(t)
 	admin := testserver.FreeAddress(t)
-	c := cajuntest.Start(t, 0)
+	c := neutral.Start(t, 0)
 	c.Add(Host())
 	edge := c.Node(c.Add(gateway.With(web, mcp.Serve(mcp.SingleUser())), console.With(admin)))
 	older := cajun.NewPid(edge, olderDesk, "acme/1")
@@ -98,7 +99,7 @@ func TestCallersWithoutTheOption(t *testing.T) {
 // its call, so it must be in the database of the home.
 func TestApprovalsWithSeveralDatabases(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 1, Host(), approval.Host(), cajuntest.WithDatabasePerHome(),
+		c := neutral.Start(t, 1, Host(), approval.Host(), cajuntest.WithDatabasePerHome(),
 			cajun.WithState(spread.New(memstate.New(), memstate.New(), memstate.New())))
 		ctx := t.Context()
 		node := c.Node(0)

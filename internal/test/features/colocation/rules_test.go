@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
@@ -54,7 +55,7 @@ func wantCount(t *testing.T, want int64, pids ...getter) {
 // use the whole key, as before.
 func TestHomeOfKey(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 1, Host())
+		c := neutral.Start(t, 1, Host())
 		shardOf := func(pid cajun.Target) uint32 {
 			synctest.Wait() // the client learns the owner
 			s, ok := c.Client().Cluster().Owner(pid)
@@ -84,7 +85,7 @@ func TestHomeOfKey(t *testing.T) {
 
 func TestEmptyHome(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 1, Host())
+		c := neutral.Start(t, 1, Host())
 		ctx := t.Context()
 		desk := officev1cajun.NewDeskPid(c.Client(), "/1")
 		_, called := desk.Add(ctx, one())
@@ -187,7 +188,7 @@ func TestHomeIsInOneDatabase(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const homes, desks, ways = 9, 2, 7
 		databases := []state.Store{memstate.New(), memstate.New(), memstate.New()}
-		c := cajuntest.Start(t, 3, Host(), cajun.WithState(spread.New(databases...)))
+		c := neutral.Start(t, 3, Host(), cajun.WithState(spread.New(databases...)))
 		for i := range homes * desks {
 			ctx := t.Context()
 			desk := officev1cajun.NewDeskPid(c.Client(), fmt.Sprintf("t%d/%d", i%homes, i))
@@ -261,7 +262,7 @@ func TestTransactionOfTwoHomes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				c := cajuntest.Start(t, 2, Host(), test.stores())
+				c := neutral.Start(t, 2, Host(), test.stores())
 				ctx := t.Context()
 				desk := officev1cajun.NewDeskPid(c.Client(), "acme/1")
 				other := officev1cajun.NewDeskPid(c.Client(), test.other+"/2")
@@ -323,7 +324,7 @@ func TestTimersOfOneHome(t *testing.T) {
 			kind := &cajun.Kind{Name: "t.Invoice", Shards: 1, Home: home}
 			store := new(heldStore)
 			remind := cajun.NewOneWay[*officev1.AddRequest](kind, "Remind", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-			c := cajuntest.Start(t, 1, cajun.WithState(store.wrap(memstate.New())), cajun.HostWithState(kind, newSum,
+			c := neutral.Start(t, 1, cajun.WithState(store.wrap(memstate.New())), cajun.HostWithState(kind, newSum,
 				cajun.HandleOneWay(remind, func(s *sum, ctx context.Context, r *officev1.AddRequest) error {
 					runs.Add(1)
 					return s.Tell(ctx, r)
@@ -354,7 +355,7 @@ func TestTimersOfOneHome(t *testing.T) {
 // only until their commits, and so a later timer is on time.
 func TestTimersOfLockedActors(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 1, Host())
+		c := neutral.Start(t, 1, Host())
 		office := func(i int) officev1cajun.OfficePid {
 			return officev1cajun.NewOfficePid(c.Client(), fmt.Sprint("acme/", i))
 		}

@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestPassivation checks that an actor leaves memory after its idle timeout, and not while it is called or runs a
@@ -115,7 +115,7 @@ func TestSelfPassivate(t *testing.T) {
 		s := newStage()
 		leaving := make(chan struct{}, 1)
 		leave := make(chan struct{})
-		c := cajuntest.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
+		c := neutral.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
 			s.note("+")
 			return &fragile{
 				echo:       &echo{stage: s, self: self},

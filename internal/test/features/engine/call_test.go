@@ -13,10 +13,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 )
@@ -46,7 +46,7 @@ func TestPrecedenceOfDeliveryLevels(t *testing.T) {
 			kind := &cajun.Kind{Name: "probe.v1.Level", Delivery: c.service, Shards: 1}
 			m := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{Delivery: c.method})
 			got := make(chan guarantee.Level, 1)
-			nodes := cajuntest.Start(t, 1, cajun.WithDelivery(c.node), cajun.Host(kind, func(*cajun.Self) (*struct{}, error) { return new(struct{}), nil },
+			nodes := neutral.Start(t, 1, cajun.WithDelivery(c.node), cajun.Host(kind, func(*cajun.Self) (*struct{}, error) { return new(struct{}), nil },
 				cajun.Handle(m, func(_ *struct{}, ctx context.Context, _ *probev1.EchoRequest) (*probev1.EchoReply, error) {
 					call, _ := cajun.CallFrom(ctx)
 					got <- call.Level
@@ -247,7 +247,7 @@ func TestInterceptors(t *testing.T) {
 			}
 		}
 	}
-	w := &world{t: t, stage: s, Cluster: cajuntest.Start(t, 2, s.options(),
+	w := &world{t: t, stage: s, Cluster: neutral.Start(t, 2, s.options(),
 		cajun.WithOutbound(mark("out1"), mark("out2")), cajun.WithInbound(mark("in1"), mark("in2")))}
 	ctx := testContext(t)
 	w.sites(t, func(t *testing.T, owner int) {

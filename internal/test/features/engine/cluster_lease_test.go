@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/member"
 )
 
@@ -22,7 +23,7 @@ import (
 func TestClusterPausedOwner(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newStage()
-		c := cajuntest.Start(t, 3, s.options())
+		c := neutral.Start(t, 3, s.options())
 		open := make(chan struct{})
 		entered := make(chan struct{}, 8)
 		s.on("hold", func(context.Context, *cajun.Self) error { entered <- struct{}{}; <-open; return nil })
@@ -143,7 +144,7 @@ func clusterKey(t *testing.T, c *cajuntest.Cluster, owner int, name string, pid 
 func TestClusterPartition(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newStage()
-		c := cajuntest.Start(t, 3, s.options())
+		c := neutral.Start(t, 3, s.options())
 		key := clusterKey(t, c, 1, "key", func(key string) cajun.Target { return probev1cajun.NewCounterPid(c.Node(0), key) })
 		add := func(through int, limit time.Duration, level guarantee.Level) error {
 			ctx, cancel := context.WithTimeout(t.Context(), limit)

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
@@ -53,7 +54,7 @@ type verdict struct {
 
 // newModel starts nodes that host actors, and then a client.
 func newModel(t *testing.T, nodes int) *model {
-	m := &model{t: t, stage: newStage(), c: cajuntest.Start(t, 0), actors: 36, told: make(map[string]map[string]verdict)}
+	m := &model{t: t, stage: newStage(), c: neutral.Start(t, 0), actors: 36, told: make(map[string]map[string]verdict)}
 	for range nodes {
 		m.c.Add(m.stage.options())
 	}

@@ -14,12 +14,12 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -140,7 +140,7 @@ func numbered(i int) (kind *cajun.Kind, method *cajun.Method[*probev1.EchoReques
 func TestClusterOfManyKinds(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const kinds = 12
-		c := cajuntest.Start(t, 0)
+		c := neutral.Start(t, 0)
 		call := make([]func(through int, key string, limit time.Duration, level guarantee.Level) error, kinds)
 		pids := make([]func(key string) cajun.Pid, kinds)
 		hosts := make([][]cajun.Option, 3) // node i%3 hosts kind i; node (i+1)%3 hosts it, too, if i is even

@@ -19,12 +19,12 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/view/schema"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -303,7 +303,7 @@ func TestConcurrentRepeatIsReplayed(t *testing.T) {
 // not host the kind.
 func TestInterceptorsGetDecodedMessages(t *testing.T) {
 	saw := make(chan string, 1)
-	c := cajuntest.Start(t, 0)
+	c := neutral.Start(t, 0)
 	i := c.Add(cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 			saw <- string(req.ProtoReflect().Descriptor().FullName())
@@ -444,7 +444,7 @@ func (g *generation) withSchema(t *testing.T) *generation {
 func TestOlderNodesHideNoMethods(t *testing.T) {
 	older := newGeneration("generation.v1.Grown", nil).withSchema(t)
 	newer := newGeneration("generation.v1.Grown", nil, "More").withSchema(t)
-	c := cajuntest.Start(t, 0)
+	c := neutral.Start(t, 0)
 	client := c.Node(c.Add(cajun.WithClientOnly()))
 	knows := func() bool {
 		kind, err := client.Runtime().Kind(testContext(t), "generation.v1.Grown")

@@ -14,11 +14,11 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestFullMailbox checks that a full mailbox refuses calls at once. The kind has a mailbox for four waiting calls.
@@ -156,7 +156,7 @@ func TestFailingHooks(t *testing.T) {
 						}
 						return nil
 					}
-					c := cajuntest.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
+					c := neutral.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
 						f := &fragile{echo: &echo{stage: s, self: self}}
 						f.onActivate = func() error { return try("OnActivate") }
 						f.onPassivate = func() error { return try("OnPassivate") }

@@ -9,10 +9,10 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -65,7 +65,7 @@ func testNewMethodsRunOnUpgradedNodes(t *testing.T) {
 	newer := newGeneration("probe.v1.Grown", nil, "More")
 	wire := newTap()
 	var sent atomic.Int64
-	c := cajuntest.Start(t, 0, cajun.WithTransport(wire))
+	c := neutral.Start(t, 0, cajun.WithTransport(wire))
 	old := []int{c.Add(older.host()), c.Add(older.host())}
 	from := c.Node(c.Add(cajun.WithClientOnly()))
 	olds := map[string]bool{c.Node(old[0]).ID(): true, c.Node(old[1]).ID(): true}
@@ -132,7 +132,7 @@ func testNewActorsStartWhereMethodExists(t *testing.T) {
 	ctx := testContext(t)
 	older := newGeneration("probe.v1.Grown", nil)
 	newer := newGeneration("probe.v1.Grown", nil, "More")
-	c := cajuntest.Start(t, 0)
+	c := neutral.Start(t, 0)
 	c.Add(older.host())
 	c.Add(newer.host())
 	for _, key := range []string{"a", "b", "c", "d", "e", "f", "g", "h"} {
@@ -152,7 +152,7 @@ func TestCallersWithNewKindName(t *testing.T) {
 	ctx := testContext(t)
 	older := newGeneration("probe.v0.Grown", nil)
 	newer := newGeneration("probe.v1.Grown", []string{"probe.v0.Grown"}, "More")
-	c := cajuntest.Start(t, 1, older.host())
+	c := neutral.Start(t, 1, older.host())
 	r, err := newer.say.Call(ctx, newer.pid(c.Client(), "a"), new(probev1.EchoRequest))
 	if err != nil || r.GetText() != "said" {
 		t.Fatalf("the call with the new name returned %v, %v", r, err)

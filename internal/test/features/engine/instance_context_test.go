@@ -18,11 +18,11 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
@@ -73,7 +73,7 @@ func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives
 		return &livingCounter{&counter{stage: s, self: self, state: state}, failsUndo}, l.construct(self)
 	})
 	gauge := cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = l; return nil })
-	cluster := cajuntest.Start(t, nodes, host, gauge, cajun.WithState(l.store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	cluster := neutral.Start(t, nodes, host, gauge, cajun.WithState(l.store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	l.world = &world{Cluster: cluster, stage: s, t: t}
 	l.pid = probev1cajun.NewCounterPid(cluster.Client(), "a")
 	return l

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -105,7 +105,7 @@ func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 		s.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return quickNote.Send(ctx, cajun.NewPid(self, quickKind, "z"), &probev1.AddRequest{Amount: 1})
 		})
-		c := cajuntest.Start(t, 2, cajun.WithState(store.wrap(memstate.New())), cajun.HostWithState(quickKind, func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
+		c := neutral.Start(t, 2, cajun.WithState(store.wrap(memstate.New())), cajun.HostWithState(quickKind, func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 			return &counter{stage: s, self: self, state: st}, nil
 		}, cajun.Handle(quickAdd, (*counter).Add), cajun.HandleOneWay(quickNote, (*counter).Note)))
 		pid := func(key string) cajun.Pid { return cajun.NewPid(c.Node(0), quickKind, key) }

@@ -12,13 +12,13 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
@@ -44,7 +44,7 @@ func TestUndoneCallKeepsMovedState(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		ctx := testContext(t)
 		s := newStage()
-		w := &world{Cluster: cajuntest.Start(t, 2, s.hostMoving()), stage: s, t: t}
+		w := &world{Cluster: neutral.Start(t, 2, s.hostMoving()), stage: s, t: t}
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, 1, "b")
 		fails := func(ctx context.Context, self *cajun.Self) error {
@@ -90,7 +90,7 @@ func TestRetriedTurnKeepsMovedState(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		ctx := testContext(t)
 		s := newStage()
-		w := &world{Cluster: cajuntest.Start(t, 2, s.hostMoving()), stage: s, t: t}
+		w := &world{Cluster: neutral.Start(t, 2, s.hostMoving()), stage: s, t: t}
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, 1, "b")
 		runs := 0

@@ -14,11 +14,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -173,7 +173,7 @@ func TestOutdatedNodeIsExpelled(t *testing.T) {
 // TestListOfDeadLettersIsRefused sends a request that only stands for a read of the store. It must not pass for an empty list.
 func TestListOfDeadLettersIsRefused(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		node := cajuntest.Start(t, 1, hostArchives()).Node(0)
+		node := neutral.Start(t, 1, hostArchives()).Node(0)
 		_, err := dispatch.Change(t.Context(), node.Runtime(), probev1cajun.ShelfKind, "a", link.Task{Kind: link.TaskListDead})
 		if connect.CodeOf(err) != connect.CodeUnimplemented {
 			t.Errorf("the request returns %v", err)

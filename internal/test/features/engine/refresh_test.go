@@ -13,12 +13,12 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/view/query"
@@ -60,7 +60,7 @@ type population struct {
 // populate starts a cluster without nodes.
 func populate(t *testing.T) *population {
 	s := newStage()
-	return &population{world: &world{Cluster: cajuntest.Start(t, 0), stage: s, t: t}, random: seed.For(t), limit: 300}
+	return &population{world: &world{Cluster: neutral.Start(t, 0), stage: s, t: t}, random: seed.For(t), limit: 300}
 }
 
 // create creates actors.

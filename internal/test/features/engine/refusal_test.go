@@ -10,10 +10,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -184,7 +184,7 @@ func TestRepliesThatCannotBeSent(t *testing.T) {
 func TestKindsWithoutHost(t *testing.T) {
 	t.Parallel()
 	s := newStage()
-	c := cajuntest.Start(t, 1)
+	c := neutral.Start(t, 1)
 	ctx := testContext(t)
 	pid := probev1cajun.NewEchoPid(c.Node(0), "a")
 	_, err := pid.Echo(ctx, &probev1.EchoRequest{})

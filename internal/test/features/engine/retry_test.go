@@ -13,11 +13,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // again is an outbound interceptor that repeats each failed call once.
@@ -158,7 +158,7 @@ func TestAliasWithOtherMessages(t *testing.T) {
 		}),
 		cajun.HandleOneWay(note, func(*struct{}, context.Context, *probev1.EchoRequest) error { return nil }))
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 1, host)
+		c := neutral.Start(t, 1, host)
 		caller := c.Add()
 		for _, from := range []int{0, caller} {
 			pid := cajun.NewPid(c.Node(from), then, "a")

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -31,7 +31,7 @@ func newRoomyWorld(t *testing.T, nodes int, opts ...cajun.Option) *world {
 	s := newStage()
 	host := cajun.Host(roomyEchoes, func(self *cajun.Self) (*echo, error) { return &echo{stage: s, self: self}, nil },
 		cajun.Handle(roomyCall, (*echo).Echo), cajun.HandleOneWay(roomyNote, (*echo).Note))
-	return &world{Cluster: cajuntest.Start(t, nodes, s.options(), host, cajun.Options(opts...)), stage: s, t: t}
+	return &world{Cluster: neutral.Start(t, nodes, s.options(), host, cajun.Options(opts...)), stage: s, t: t}
 }
 
 // series sends numbered calls to one actor, and records their runs.

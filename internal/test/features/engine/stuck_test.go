@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -153,7 +153,7 @@ func TestRaisedTimeoutPreventsAbandonment(t *testing.T) {
 				host := cajun.HostWithState(kind, func(_ *cajun.Self, state *probev1.EchoReply) (*slowActor, error) {
 					return &slowActor{state, c.actor.inHook, c.actor.inHandlers}, nil
 				}, cajun.Handle(call, (*slowActor).call), cajun.HandleOneWay(note, (*slowActor).note))
-				cluster := cajuntest.Start(t, 1, host, cajun.WithCallTimeout(c.ofTheNode), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+				cluster := neutral.Start(t, 1, host, cajun.WithCallTimeout(c.ofTheNode), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 				pid := cajun.NewPid(cluster.Node(0), kind, "a")
 
 				hurried, cancel := context.WithTimeout(t.Context(), time.Second)

@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
@@ -129,7 +130,7 @@ func TestRefusalsAtRandom(t *testing.T) {
 			t.Parallel()
 			bubble.Test(t, func(t *testing.T) {
 				store := &refusingStore{hasFaults: seed%2 == 1, random: rand.New(rand.NewPCG(seed, 99)), stored: map[string]int{}}
-				c := cajuntest.Start(t, 1+int(seed/2%2)*2, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+				c := neutral.Start(t, 1+int(seed/2%2)*2, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)),
 					probev1cajun.HostShelf(func(self *cajun.Self, s *probev1.ShelfState) (booking, error) {
 						return booking{&archive{self, s, probev1cajun.NewShelfCollections(self)}}, nil
 					}, noBookingWork{}))

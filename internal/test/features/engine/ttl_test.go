@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -40,7 +40,7 @@ func TestTTL(t *testing.T) {
 		ctx := t.Context()
 		s := newStage()
 		store := memstate.New()
-		c := cajuntest.Start(t, 3, cajun.WithState(store), cajun.HostWithState(brief,
+		c := neutral.Start(t, 3, cajun.WithState(store), cajun.HostWithState(brief,
 			func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 				return &counter{stage: s, self: self, state: st}, nil
 			}, cajun.Handle(briefAdd, (*counter).Add), cajun.Handle(briefGet, (*counter).Get),
@@ -110,7 +110,7 @@ func TestCallsAtTTL(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		s := newStage()
-		c := cajuntest.Start(t, 2, cajun.HostWithState(brief,
+		c := neutral.Start(t, 2, cajun.HostWithState(brief,
 			func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 				return &counter{stage: s, self: self, state: st}, nil
 			}, cajun.Handle(briefAdd, (*counter).Add), cajun.Handle(briefGet, (*counter).Get),

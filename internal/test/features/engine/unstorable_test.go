@@ -15,9 +15,9 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -276,7 +276,7 @@ func TestDeepState(t *testing.T) {
 	t.Parallel()
 	kind := &cajun.Kind{Name: "test.v1.Deep"}
 	add := cajun.NewMethod[*wrapperspb.Int64Value, *wrapperspb.Int64Value](kind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-	c := cajuntest.Start(t, 1, cajun.HostWithState(kind, func(_ *cajun.Self, s *structpb.Value) (*deep, error) { return &deep{s}, nil }, cajun.Handle(add, (*deep).add)))
+	c := neutral.Start(t, 1, cajun.HostWithState(kind, func(_ *cajun.Self, s *structpb.Value) (*deep, error) { return &deep{s}, nil }, cajun.Handle(add, (*deep).add)))
 	pid := cajun.NewPid(c.Node(0), kind, "a")
 	for _, levels := range []int64{100, 4000} {
 		if _, err := add.Call(testContext(t), pid, wrapperspb.Int64(levels)); err != nil {

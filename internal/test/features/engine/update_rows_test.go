@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -86,7 +87,7 @@ func TestOlderProgramKeepsRows(t *testing.T) {
 		records := memstate.New()
 		ctx := t.Context()
 		t.Cleanup(func() { records.Close() })
-		c := cajuntest.Start(t, 0, cajun.WithState(records), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		c := neutral.Start(t, 0, cajun.WithState(records), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 		node := c.Add(hostArchives())
 		client := c.Client()
 		must := func(key, what string, n int64) {

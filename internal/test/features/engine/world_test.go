@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -32,7 +33,7 @@ type world struct {
 func newWorld(t testing.TB, nodes int, opts ...cajun.Option) *world {
 	t.Helper()
 	s := newStage()
-	return &world{Cluster: cajuntest.Start(t, nodes, append([]cajun.Option{s.options()}, opts...)...), stage: s, t: t}
+	return &world{Cluster: neutral.Start(t, nodes, append([]cajun.Option{s.options()}, opts...)...), stage: s, t: t}
 }
 
 // now returns the cluster's time.

@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/internal/dispatch"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
@@ -125,7 +126,7 @@ func newWorld(t *testing.T, p *program, store state.Store) world {
 		return &box{boxesv1cajun.NewBoxCollections(self), self, s, p}, nil
 	}
 	t.Cleanup(func() { store.Close() })
-	return world{t, cajuntest.Start(t, 1, boxesv1cajun.HostBox(spawn, p), cajun.WithState(store), cajun.WithLogger(slog.New(slog.DiscardHandler))), p, store}
+	return world{t, neutral.Start(t, 1, boxesv1cajun.HostBox(spawn, p), cajun.WithState(store), cajun.WithLogger(slog.New(slog.DiscardHandler))), p, store}
 }
 
 func inMemory(t *testing.T) world { return newWorld(t, new(program), memstate.New()) }

@@ -21,10 +21,10 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // retryAll is a policy that makes three attempts after each code in these tests.
@@ -39,7 +39,7 @@ type retrying struct {
 
 func openRetrying(t *testing.T, scripts map[string]dryrun.Script, opts ...gateway.Option) *retrying {
 	t.Helper()
-	node := cajuntest.Start(t, 1, (&dryrun.Lab{Scripts: scripts}).Host(), cajun.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
+	node := neutral.Start(t, 1, (&dryrun.Lab{Scripts: scripts}).Host(), cajun.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
 	c := new(retrying)
 	handler := gateway.NewHandler(node, opts...)
 

@@ -26,6 +26,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -52,7 +53,7 @@ type world struct {
 
 func newWorld(t *testing.T, nodes int, opts ...cajun.Option) world {
 	p := new(homeadmin.Program)
-	return world{t, cajuntest.Start(t, nodes, p.Host(), cajun.Options(opts...)), p}
+	return world{t, neutral.Start(t, nodes, p.Host(), cajun.Options(opts...)), p}
 }
 
 func must[T any](t testing.TB) func(T, error) T {
@@ -320,7 +321,7 @@ func TestHomeInDatabases(t *testing.T) {
 // TestKindWithoutHost checks that the actors of a kind that the program has lost are not passed over.
 func TestKindWithoutHost(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w := world{t, cajuntest.Start(t, 0), new(homeadmin.Program)}
+		w := world{t, neutral.Start(t, 0), new(homeadmin.Program)}
 		w.Add(homeadmin.Visitors())
 		w.Add(w.program.Host())
 		w.run("acme/1", homeadmin.Add(1))

@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // endless has a process whose step ends only with its run.
@@ -31,7 +31,7 @@ func TestReplacementThatStopsARunIsNotDone(t *testing.T) {
 		spawn := func(*cajun.Self, *tenantsv1.InvoiceState) (*homeadmin.Invoice, error) {
 			return new(homeadmin.Invoice), nil
 		}
-		w := world{T: t, Cluster: cajuntest.Start(t, 1, tenantsv1cajun.HostInvoice(spawn, endless{})), kind: tenantsv1cajun.InvoiceKind}
+		w := world{T: t, Cluster: neutral.Start(t, 1, tenantsv1cajun.HostInvoice(spawn, endless{})), kind: tenantsv1cajun.InvoiceKind}
 		for i := range 200 {
 			key := fmt.Sprint("acme/", i)
 			w.check(w.invoice(key).Collect(t.Context(), new(tenantsv1.Request)))

@@ -15,7 +15,6 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/dispatch"
@@ -24,6 +23,7 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -163,7 +163,7 @@ func (*shelf) Work(*cajun.Process[*shelf], *probev1.ShelfRequest) error { return
 func TestTimersGoOnAfterManyRows(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		var called atomic.Bool
-		c := cajuntest.Start(t, 1, probev1cajun.HostShelf(func(self *cajun.Self, _ *probev1.ShelfState) (*shelf, error) {
+		c := neutral.Start(t, 1, probev1cajun.HostShelf(func(self *cajun.Self, _ *probev1.ShelfState) (*shelf, error) {
 			return &shelf{rows: probev1cajun.NewShelfCollections(self), called: &called}, nil
 		}, new(shelf)))
 		pid := probev1cajun.NewShelfPid(c.Client(), "s")

@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // reminder has no state, and sets a timer in a call for which its node does not load it.
@@ -36,7 +36,7 @@ func (r *reminder) NoteSure(context.Context, *probev1.EchoRequest) error {
 func TestClosedActorWithoutAStateTakesNoWork(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		var rings atomic.Int32
-		w := world{T: t, kind: probev1cajun.EchoKind, Cluster: cajuntest.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*reminder, error) {
+		w := world{T: t, kind: probev1cajun.EchoKind, Cluster: neutral.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*reminder, error) {
 			return &reminder{self: self, rings: &rings}, nil
 		}))}
 		pid := probev1cajun.NewEchoPid(w.Client(), "e")

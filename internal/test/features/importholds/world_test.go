@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -92,7 +93,7 @@ func newWorld(t *testing.T) world { return worldWith(t, new(homeadmin.Program)) 
 func worldWith(t *testing.T, p *homeadmin.Program, opts ...cajun.Option) world {
 	f := new(faults)
 	store := f.wrap(memstate.New())
-	return world{t, cajuntest.Start(t, 2, p.Host(), cajun.WithState(store), cajun.Options(opts...)), p, store, f, tenantsv1cajun.InvoiceKind, 4}
+	return world{t, neutral.Start(t, 2, p.Host(), cajun.WithState(store), cajun.Options(opts...)), p, store, f, tenantsv1cajun.InvoiceKind, 4}
 }
 
 func must[T any](v T, err error) T {

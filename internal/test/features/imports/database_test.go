@@ -14,8 +14,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -31,7 +31,7 @@ func (w *world) useCopy() {
 	if err := errors.Join(err, store.Bind(w.Context(), id)); err != nil {
 		w.Fatal(err)
 	}
-	w.cluster = cajuntest.Start(w.T, 1, w.Host(), cajun.WithState(store), cajun.WithRecovery(id))
+	w.cluster = neutral.Start(w.T, 1, w.Host(), cajun.WithState(store), cajun.WithRecovery(id))
 	w.node = w.cluster.Node(0)
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -34,7 +35,7 @@ type world struct {
 func test(t *testing.T, f func(w *world)) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
-		w.cluster = cajuntest.Start(t, 3, w.Host())
+		w.cluster = neutral.Start(t, 3, w.Host())
 		w.node = w.cluster.Node(0)
 		f(w)
 	})

@@ -11,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -28,7 +28,7 @@ func (w *world) importOneCall() {
 func TestImportWaitsForFullMailbox(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
-		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		w.node = neutral.Start(t, 1, w.Host(), cajun.WithRuntimeConfig(func(c *engine.Config) error {
 			for i, h := range c.Hosts {
 				small := *h.Kind
 				small.MailboxCapacity, c.Hosts[i].Kind = 2, &small
@@ -74,7 +74,7 @@ func TestImportWaitsForFullStore(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
 		store := new(fullStore)
-		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store.wrap(memstate.New()))).Node(0)
+		w.node = neutral.Start(t, 1, w.Host(), cajun.WithState(store.wrap(memstate.New()))).Node(0)
 		w.wantCents("acme/1", 0)
 		store.isFull.Store(true)
 		time.AfterFunc(time.Second, func() { store.isFull.Store(false) })

@@ -10,10 +10,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -47,7 +47,7 @@ func testSlowly(t *testing.T, f func(w *world, update *bulk.Import)) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
 		store := new(slowStore)
-		w.node = cajuntest.Start(t, 1, w.Host(), cajun.WithState(store.wrap(memstate.New()))).Node(0)
+		w.node = neutral.Start(t, 1, w.Host(), cajun.WithState(store.wrap(memstate.New()))).Node(0)
 		w.apply(lines("key,number,text", "acme/1,%d,old", slowRows), bulk.Options{Kind: kind, Rows: "lines"})
 		m := w.check(lines("key,number,text", "acme/1,%d,new", slowRows), bulk.Options{Kind: kind, Rows: "lines", Update: true})
 		store.isSlow.Store(true)

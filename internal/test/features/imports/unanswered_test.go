@@ -14,12 +14,12 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -42,7 +42,7 @@ func TestLineWhoseActorHasNotStartedIsNotCalledAgain(t *testing.T) {
 
 // intercept begins a new cluster, in which check can refuse the calls of Run before they are sent.
 func (w *world) intercept(check func(context.Context, cajun.Call) error) {
-	w.cluster = cajuntest.Start(w.T, 1, w.Host(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
+	w.cluster = neutral.Start(w.T, 1, w.Host(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, c cajun.Call, r proto.Message) (proto.Message, error) {
 			if c.Method == "Run" {
 				if err := check(ctx, c); err != nil {
@@ -200,7 +200,7 @@ func (w *world) hostSleepers() {
 	spawn := func(*cajun.Self, *promisesv1.CellState) (cell promisesv1cajun.UnimplementedCell, _ error) {
 		return cell, nil
 	}
-	w.node = cajuntest.Start(w.T, 1, homeadmin.Visitors(), promisesv1cajun.HostCell(spawn, sleepers{})).Node(0)
+	w.node = neutral.Start(w.T, 1, homeadmin.Visitors(), promisesv1cajun.HostCell(spawn, sleepers{})).Node(0)
 }
 
 // The refusal of a full queue comes from a handler, but no key keeps it. So the line must not count as failed for good.

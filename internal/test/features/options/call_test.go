@@ -12,9 +12,9 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -43,7 +43,7 @@ func TestBackoffOfCalls(t *testing.T) {
 		const day = 24 * time.Hour
 		k := newCounters(new(cajun.Kind), cajun.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: day, MaxBackoff: day}})
 		store := new(failing)
-		c := cajuntest.Start(t, 1, k.host(), cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		c := neutral.Start(t, 1, k.host(), cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 		k.add(t, c.Node(0), "a")
 		c.Advance(time.Minute) // a change of an owner would end a pause
 		store.isDown.Store(true)
@@ -64,7 +64,7 @@ func TestMaxMessage(t *testing.T) {
 		type blob = wrapperspb.BytesValue
 		kind := &cajun.Kind{Name: "test.v1.Echo"}
 		echo := cajun.NewMethod[*blob, *blob](kind, "Echo", cajun.MethodOptions{})
-		c := cajuntest.Start(t, 1, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.MaxMessage = 64 << 10; return nil }),
+		c := neutral.Start(t, 1, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.MaxMessage = 64 << 10; return nil }),
 			cajun.Host(kind, func(*cajun.Self) (*counter, error) { return new(counter), nil },
 				cajun.Handle(echo, func(_ *counter, _ context.Context, r *blob) (*blob, error) { return r, nil })))
 		for size, fits := range map[int]bool{60 << 10: true, 70 << 10: false} {

@@ -10,11 +10,11 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	defaultsv1 "github.com/cajun-go/cajun/internal/test/support/gen/defaults/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/defaults/v1/defaultsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // wallets hosts wallets whose method Run calls run.
@@ -67,7 +67,7 @@ func TestDurableActorRollsBack(t *testing.T) {
 			return errors.Join(added, tipped, guessed, errors.New("failed on purpose"))
 		}}
 		log := new(warnings)
-		c := cajuntest.Start(t, 2, ws.host(), log.option())
+		c := neutral.Start(t, 2, ws.host(), log.option())
 
 		_, err := defaultsv1cajun.NewWalletPid(c.Client(), "root").Run(t.Context(), new(emptypb.Empty))
 		if cajun.OutcomeOf(err) != guarantee.Answered {
@@ -92,7 +92,7 @@ func TestDurableActorIsRenewed(t *testing.T) {
 			w.state.Count++
 			return errors.New("failed on purpose")
 		}}
-		pid := defaultsv1cajun.NewWalletPid(cajuntest.Start(t, 1, ws.host()).Node(0), "a")
+		pid := defaultsv1cajun.NewWalletPid(neutral.Start(t, 1, ws.host()).Node(0), "a")
 
 		const failures = 5
 		for range failures {
@@ -113,7 +113,7 @@ func TestDurableActorIsRenewed(t *testing.T) {
 // TestGatewayKnowsDefaultsOfDurableActor reads the schema as a gateway does.
 func TestGatewayKnowsDefaultsOfDurableActor(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		client := cajuntest.Start(t, 1, new(wallets).host()).Client()
+		client := neutral.Start(t, 1, new(wallets).host()).Client()
 		kind, err := client.Kind(t.Context(), defaultsv1cajun.WalletKind)
 		if err != nil {
 			t.Fatal(err)

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -20,7 +20,7 @@ func TestWarnsOfLoopbackAddress(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				k := newTill(cajun.ExactlyOnce)
 				log := new(warnings)
-				c := cajuntest.Start(t, 1)
+				c := neutral.Start(t, 1)
 				host := c.Add(k.host(), cajun.WithListen(address), log.option())
 				if err := k.call(t.Context(), c.Node(0), "Add"); err != nil {
 					t.Fatal(err)

@@ -19,8 +19,8 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -147,7 +147,7 @@ func TestHostIfPossible(t *testing.T) {
 
 func TestWithHandlerReplay(t *testing.T) {
 	k := newCounters(new(cajun.Kind), cajun.MethodOptions{})
-	c := cajuntest.Start(t, 1, k.host(), cajun.WithHandlerReplay())
+	c := neutral.Start(t, 1, k.host(), cajun.WithHandlerReplay())
 	if sum := k.add(t, c.Node(0), "a"); sum != 1 || k.runs.Load() != 2 {
 		t.Errorf("the sum is %d after %d runs, want 1 after 2", sum, k.runs.Load())
 	}
@@ -156,7 +156,7 @@ func TestWithHandlerReplay(t *testing.T) {
 func TestWithWeight(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		k := newCounters(&cajun.Kind{Shards: 100}, cajun.MethodOptions{})
-		c := cajuntest.Start(t, 1, k.host())
+		c := neutral.Start(t, 1, k.host())
 		heavy := c.Add(cajun.WithWeight(9))
 		hosted := 0
 		for i := range 200 {
@@ -179,7 +179,7 @@ func metrics(t *testing.T, opts ...cajun.Option) (provided int, written string) 
 	t.Helper()
 	reader := sdkmetric.NewManualReader()
 	k := newCounters(new(cajun.Kind), cajun.MethodOptions{})
-	c := cajuntest.Start(t, 1, k.host(), cajun.WithMeterProvider(sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))), cajun.Options(opts...))
+	c := neutral.Start(t, 1, k.host(), cajun.WithMeterProvider(sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))), cajun.Options(opts...))
 	k.add(t, c.Node(0), "a")
 	var got metricdata.ResourceMetrics
 	if err := reader.Collect(t.Context(), &got); err != nil {
@@ -215,7 +215,7 @@ func TestWithoutMetrics(t *testing.T) {
 func TestLoggerOfTheLeader(t *testing.T) {
 	var log bytes.Buffer
 	bubble.Test(t, func(t *testing.T) {
-		cajuntest.Start(t, 1, cajun.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+		neutral.Start(t, 1, cajun.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
 		time.Sleep(time.Minute) // of fake time, in which the node is elected
 	})
 	if !strings.Contains(log.String(), "this node is the leader") {

@@ -16,13 +16,13 @@ import (
 	"google.golang.org/protobuf/types/known/durationpb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/state"
@@ -97,7 +97,7 @@ func TestHistory(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			options.State = "google.protobuf.Int64Value"
 			k := declared(t, options)
-			c := cajuntest.Start(t, 1, k.host())
+			c := neutral.Start(t, 1, k.host())
 			for range 2 {
 				if _, err := k.method.Call(t.Context(), cajun.NewPid(c.Node(0), k.kind, "a"), &number{Value: 1}); err != nil {
 					t.Fatal(err)
@@ -168,7 +168,7 @@ func TestRetry(t *testing.T) {
 		runs := new(atomic.Int64)
 		send := cajun.NewOneWay[*number](kind, "Send", cajun.MethodOptions{
 			Retry: guarantee.RetryPolicy{InitialBackoff: time.Hour, MaxBackoff: time.Hour, MaxAttempts: 12}})
-		c := cajuntest.Start(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)),
+		c := neutral.Start(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)),
 			cajun.HostWithState(kind, func(_ *cajun.Self, s *number) (*counter, error) { return &counter{s}, nil },
 				cajun.HandleOneWay(send, func(*counter, context.Context, *number) error {
 					runs.Add(1)

@@ -15,10 +15,10 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/defaults/v1/defaultsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // warnings is the log of nodes from the level Warn on.
@@ -121,7 +121,7 @@ func TestWarnsOfCallOutsideOfTransaction(t *testing.T) {
 					ws := &wallets{run: func(ctx context.Context, w *wallet) error {
 						return k.call(cajun.WithLevel(ctx, test.ofCall), w.self, method)
 					}}
-					node := cajuntest.Start(t, 1, k.host(), ws.host(), cajun.WithDelivery(test.ofNode), log.option()).Node(0)
+					node := neutral.Start(t, 1, k.host(), ws.host(), cajun.WithDelivery(test.ofNode), log.option()).Node(0)
 
 					if _, err := defaultsv1cajun.NewWalletPid(node, "w").Run(t.Context(), new(emptypb.Empty)); err != nil {
 						t.Fatal(err)
@@ -138,7 +138,7 @@ func TestWarnsOfCallOutsideOfAtomically(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		k := newTill(guarantee.Unspecified)
 		log := new(warnings)
-		client := cajuntest.Start(t, 1, k.host(), log.option()).Client()
+		client := neutral.Start(t, 1, k.host(), log.option()).Client()
 
 		// Without a transaction, the caller of a failed call gets an error, and so expects no more than it gets.
 		if err := k.call(t.Context(), client, "Add"); err != nil {
@@ -159,7 +159,7 @@ func TestWarnsOfMessageThatIsNotStored(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			k := newTill(declared)
 			log := new(warnings)
-			c := cajuntest.Start(t, 1, k.host(), log.option())
+			c := neutral.Start(t, 1, k.host(), log.option())
 
 			if err := k.call(t.Context(), c.Client(), "Tell"); err != nil {
 				t.Fatal(err)
@@ -189,7 +189,7 @@ func TestWarnsOfCallerWithLowerGuarantee(t *testing.T) {
 					log := new(warnings)
 					older := newTill(test.ofCaller)
 					ws := &wallets{run: func(ctx context.Context, w *wallet) error { return older.call(ctx, w.self, method) }}
-					c := cajuntest.Start(t, 1)
+					c := neutral.Start(t, 1)
 					c.Add(ws.host())
 					c.Add(newTill(test.ofHost).host(), cajun.WithDelivery(test.ofHostsNode), log.option())
 

@@ -10,11 +10,11 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
@@ -82,7 +82,7 @@ func ordersPerSecond(t *testing.T, nodes int) (rate float64) {
 		for range nodes {
 			stores = append(stores, slowDisk{make(chan struct{}, 1), &commits}.wrap(memstate.New()))
 		}
-		c := cajuntest.Start(t, nodes, cajun.WithState(spread.New(stores...)),
+		c := neutral.Start(t, nodes, cajun.WithState(spread.New(stores...)),
 			officev1cajun.HostOffice(func(self *cajun.Self, s *officev1.Count) (*shop, error) { return &shop{self, s, random}, nil }))
 		c.Faults(link.Faults{Delay: 500 * time.Microsecond})
 		made := make([]int64, 64*nodes)

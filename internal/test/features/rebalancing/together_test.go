@@ -12,12 +12,12 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/features/colocation"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 )
@@ -81,7 +81,7 @@ func repeat(t *testing.T, clients int, step func(ctx context.Context, client int
 func TestTogether(t *testing.T) {
 	for _, homes := range []int{8, thorough.Rounds(30, 200)} {
 		bubble.Test(t, func(t *testing.T) {
-			c := cajuntest.Start(t, 1, colocation.Host())
+			c := neutral.Start(t, 1, colocation.Host())
 			c.Faults(link.Faults{Delay: 500 * time.Microsecond})
 			client := c.Client()
 			added := make([]int64, homes)

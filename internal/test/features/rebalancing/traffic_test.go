@@ -11,13 +11,13 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/features/colocation"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/placement"
 )
@@ -87,7 +87,7 @@ func TestUnevenHomes(t *testing.T) {
 		parts[home] = 1 / float64(home+1)
 	}
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 0)
+		c := neutral.Start(t, 0)
 		first := c.Add() // it hosts nothing, so no home moves because of its end
 		for range nodes {
 			c.Add(colocation.Host())
@@ -114,7 +114,7 @@ func TestUnevenHomes(t *testing.T) {
 // TestBusiestHomes checks the homes that operators see: those of all kinds with homes, in order, and only while they have calls.
 func TestBusiestHomes(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := cajuntest.Start(t, 1, colocation.Host())
+		c := neutral.Start(t, 1, colocation.Host())
 		list := func() []*adminv1.BusyHome {
 			status, err := c.Node(0).Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 			if err != nil {

@@ -10,11 +10,11 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
@@ -32,7 +32,7 @@ func TestPersonInRows(t *testing.T) {
 	}
 	t.Cleanup(func() { store.Close() })
 	c := new(rowadmin.Club)
-	node := cajuntest.Start(t, 1, c.Host(), cajun.WithState(store)).Node(0)
+	node := neutral.Start(t, 1, c.Host(), cajun.WithState(store)).Node(0)
 	admin := node.Runtime().Admin()
 	write := func(ctx context.Context, r *rowadmin.Room) (err error) {
 		for i := range int64(300) {
