@@ -78,7 +78,7 @@ func (s *scripts) insert(ctx context.Context, value any) error {
 // TestExecValues checks that values arrive as with pgx, also from another node, and right after a change of the column's type.
 func TestExecValues(t *testing.T) {
 	t.Parallel()
-	s := newScripts(t, func(s state.Store) state.Store { return spread.New(struct{ state.Store }{s}) })
+	s := newScripts(t, func(s state.Store) state.Store { return spread.New(statetest.Wrap(s, statetest.Hooks{})) })
 	for _, c := range []struct {
 		column string
 		value  any

@@ -97,3 +97,31 @@ func makeReadOnly(t *testing.T, conn string) (undo func()) {
 	})
 	return func() { set("off") }
 }
+
+// TestRoleWithoutRightsOnRows starts a program that declares no collections. Nodes keep idempotency keys and large values in rows, too.
+func TestRoleWithoutRightsOnRows(t *testing.T) {
+	t.Parallel()
+	server := pgtest.New(t, "fsync = off\n")
+	k := newCounting()
+	owner := k.mustStart(t, With(server.Conn))
+	k.want(t, owner, 1)
+	if err := errors.Join(owner.Drain(t.Context()), owner.Close()); err != nil {
+		t.Fatal(err)
+	}
+	const grant = "grant select, insert, update, delete on all tables in schema cajun to plain"
+	admin := pgtest.Connect(t, server.Conn)
+	admin.Do("create role plain login; grant usage on schema cajun to plain; grant execute on all functions in schema cajun to plain")
+	admin.Do(grant + "; revoke all on cajun.collection_rows from plain")
+	plain := With(strings.Replace(server.Conn, "user=postgres", "user=plain", 1))
+
+	node, err := cajun.Start(t.Context(), plain)
+	if err == nil {
+		node.Close()
+	}
+	if err == nil || !strings.Contains(err.Error(), "lacks rights on collection_rows") || !strings.Contains(err.Error(), "grant it SELECT") {
+		t.Fatalf("the start has returned %v", err)
+	}
+
+	admin.Do(grant)
+	k.want(t, k.mustStart(t, plain), 2)
+}

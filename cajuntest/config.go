@@ -110,6 +110,9 @@ func (c *Cluster) checkState(s state.Store) error {
 	if s == nil {
 		return nil
 	}
+	if err := state.CheckWrapper(s); err != nil { // the node would name the type of the gate
+		return err
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	isOwn := s == c.state

@@ -127,8 +127,8 @@ func TestWithoutCollections(t *testing.T) {
 	wantRefusal(s, "start one node with the role that owns the schema")
 
 	open(t, schema)
-	if !state.HasCollections(open(t, schema, plain)) {
-		t.Error("the addition has not passed the rights on")
+	if err := state.Check(deadline(t), open(t, schema, plain)); err != nil {
+		t.Errorf("the addition has not passed the rights on: %v", err)
 	}
 	a.exec(inSchema(schema, "revoke delete on {schema}.collection_rows from "+role+"; revoke execute on function {schema}.load_v5 from public, "+role))
 	wantRefusal(open(t, schema, plain), "lacks rights on collection_rows, load_v5")

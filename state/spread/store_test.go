@@ -174,8 +174,27 @@ func testOneStoreDown(t *testing.T) {
 	}
 }
 
-func TestOneStoreWithoutCollections(t *testing.T) {
-	if !state.HasCollections(spread.New(stores(2)...)) || state.HasCollections(spread.New(memstate.New(), struct{ state.Store }{memstate.New()})) {
-		t.Error("a spread store must have collections exactly if all its stores have them")
+func TestOneStoreWithoutRows(t *testing.T) {
+	noGrant := errors.New("the role lacks a grant")
+	without := statetest.Wrap(memstate.New(), statetest.Hooks{
+		Limits: func(l state.Limits) state.Limits {
+			l.CollectionRows = 0
+			return l
+		},
+		Rows: func(context.Context, state.RowQuery, statetest.RowsFunc) (state.RowPage, error) {
+			return state.RowPage{}, noGrant
+		},
+	})
+	if err := state.Check(t.Context(), spread.New(memstate.New(), without, memstate.New())); !errors.Is(err, noGrant) {
+		t.Errorf("got %v, want the reason of the second store", err)
+	}
+}
+
+func TestOldestTransactionOfAllStores(t *testing.T) {
+	openFor := func(n int64) state.Store {
+		return statetest.Wrap(spread.New(memstate.New()), statetest.Hooks{OpenFor: func(int64) int64 { return n }})
+	}
+	if got := spread.New(openFor(3), memstate.New(), openFor(7), openFor(5)).OpenFor(); got != 7 {
+		t.Errorf("got %d, want 7", got)
 	}
 }

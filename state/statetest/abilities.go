@@ -132,7 +132,7 @@ func (w *wrapper) withAbilities() state.Store {
 
 // AllowsPruning makes state.PrunerOf return nil unless the inner store prunes. So state.Pruner needs no type of its own.
 func (w *wrapper) AllowsPruning(outer state.Store) bool {
-	return outer == w.self && state.PrunerOf(w.inner) != nil
+	return outer == w.self && !w.hooks.WithoutPruning && state.PrunerOf(w.inner) != nil
 }
 
 func (w *wrapper) Prune(ctx context.Context, p state.Pruning) (state.RowPosition, error) {

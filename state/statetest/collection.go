@@ -67,7 +67,7 @@ func (w *owner) query(collection uint64) state.RowQuery {
 	return state.RowQuery{Actor: w.actor, Fence: w.fence, Collection: collection, Spans: []state.Span{state.AllKeys()}, Limit: math.MaxInt}
 }
 
-func (e *env) rows(q state.RowQuery) (state.RowPage, error) { return state.RowsOf(e.ctx, e.store, q) }
+func (e *env) rows(q state.RowQuery) (state.RowPage, error) { return e.store.Rows(e.ctx, q) }
 
 // wantRows reads all pages of a query. stored has all rows of the collection in order.
 func (e *env) wantRows(q state.RowQuery, stored []state.Row) {
@@ -245,7 +245,7 @@ func testRowsClose(e *env) {
 	q := e.owner(actor(1, "a")).query(firstCollection)
 	ended, cancel := context.WithCancel(e.ctx)
 	cancel()
-	if _, err := state.RowsOf(ended, e.store, q); !errors.Is(err, context.Canceled) {
+	if _, err := e.store.Rows(ended, q); !errors.Is(err, context.Canceled) {
 		e.Errorf("got %v, want context.Canceled", err)
 	}
 	if err := e.store.Close(); err != nil {

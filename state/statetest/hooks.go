@@ -42,6 +42,9 @@ type Hooks struct {
 	Limits  func(limits state.Limits) state.Limits
 	OpenFor func(transactions int64) int64
 	Close   func(next func() error) error
+
+	// WithoutPruning makes the store one that does not prune, like etcd. Actors then delete their idempotency keys themselves.
+	WithoutPruning bool
 }
 
 // Call describes a call for Hooks.Before and Hooks.Around.

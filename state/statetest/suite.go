@@ -1,9 +1,9 @@
-// Package statetest contains the test suite for implementations of state.Store. It also contains Unreliable, a store
-// that injects the faults of a network.
-//
-// The test of an implementation is one line:
+// Package statetest contains the test suite for implementations of state.Store. The test of an implementation is one line:
 //
 //	statetest.Run(t, func(t testing.TB) state.Store { return mystore.New() })
+//
+// [Wrap] puts hooks around any store, with which a test injects faults or observes calls. [Unreliable] uses it for writes
+// that are lost, late or without a reply.
 package statetest
 
 import (
@@ -12,13 +12,15 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// Run checks the whole contract of state.Store, and that of state.RowStore if the store has collections.
+// Run checks the whole contract of state.Store, and that of state.Pruner if the store prunes.
 // open returns a new, empty store for each subtest, and Run closes it.
 func Run(t *testing.T, open func(t testing.TB) state.Store) {
 	tests := []struct {
 		name string
 		run  func(*env)
 	}{
+		{"NodesAcceptIt", testAccepted},
+
 		{"SealRaisesFence", testSealRaises},
 		{"SealRefusesLowerEpoch", testSealRefusesLower},
 		{"SealRepeats", testSealRepeats},
@@ -116,5 +118,11 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) { test.run(newEnv(t, open)) })
+	}
+}
+
+func testAccepted(e *env) {
+	if err := state.Check(e.ctx, e.store); err != nil {
+		e.Error(err)
 	}
 }

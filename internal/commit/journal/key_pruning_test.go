@@ -8,9 +8,6 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/memstate"
-	"github.com/cajun-go/cajun/state/spread"
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
@@ -120,14 +117,4 @@ func TestPruningWaitsForExpiry(t *testing.T) {
 			t.Errorf("%d passes, want the first one, one that deletes, and one that finds nothing", calls)
 		}
 	})
-}
-
-func TestWrappersDoNotPrune(t *testing.T) {
-	type embeds struct{ *memstate.Store }
-	one := memstate.New()
-	for i, s := range []state.Store{spread.New(one), embeds{one}, withoutPruning(one), spread.New(one, embeds{one}), struct{ *spread.Store }{spread.New(one)}} {
-		if prunes := state.PrunerOf(s) != nil; prunes != (i == 0) {
-			t.Errorf("store %d prunes: %v", i, prunes)
-		}
-	}
 }

@@ -24,7 +24,9 @@ func (b *fixture) use(store state.Store) {
 }
 
 // withoutPruning returns a store that is no state.Pruner, so that actors sweep their keys.
-func withoutPruning(s state.Store) state.Store { return struct{ state.Store }{s} }
+func withoutPruning(s state.Store) state.Store {
+	return statetest.Wrap(s, statetest.Hooks{WithoutPruning: true})
+}
 
 // withKeys runs a test in fake time with an actor that has answered n keyed calls with this state. Its store does not prune.
 func withKeys(t *testing.T, n int, content string, f func(t *testing.T, b *fixture, a *journal.Actor)) {

@@ -95,7 +95,7 @@ func piecesOf(t *testing.T, store state.Store, kind *cajun.Kind) int {
 		t.Fatal(err)
 	}
 	h, _ := headers.Live(collection.ValuesNumber)
-	page, err := state.RowsOf(t.Context(), store, state.RowQuery{Actor: state.Actor{Shard: shard, Key: "a"}, Collection: h.ID,
+	page, err := store.Rows(t.Context(), state.RowQuery{Actor: state.Actor{Shard: shard, Key: "a"}, Collection: h.ID,
 		Spans: []state.Span{state.AllKeys()}, Limit: 100, KeysOnly: true})
 	if err != nil {
 		t.Fatal(err)

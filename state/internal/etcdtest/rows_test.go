@@ -106,7 +106,7 @@ func TestCostOfRows(t *testing.T) {
 	for _, descending := range []bool{false, true} {
 		page := func(a state.Actor) func() error {
 			return func() error {
-				_, err := state.RowsOf(t.Context(), m.store, state.RowQuery{Actor: a, Collection: 1 << 32, Spans: []state.Span{state.AllKeys()},
+				_, err := m.store.Rows(t.Context(), state.RowQuery{Actor: a, Collection: 1 << 32, Spans: []state.Span{state.AllKeys()},
 					Limit: 60, Descending: descending})
 				return err
 			}

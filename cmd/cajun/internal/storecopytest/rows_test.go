@@ -114,12 +114,6 @@ func TestLargeActor(t *testing.T) {
 	}
 }
 
-// unpruned is a store that is no state.Pruner, like etcd.
-type unpruned struct{ state.Store }
-
-func (unpruned) AllowsRows(state.Store) bool      { return true }
-func (unpruned) AllowsBulkReads(state.Store) bool { return true }
-
 // TestKeysGetTheirSweep copies an idempotency key to a store that deletes it, and to one in which its actor has to do that.
 func TestKeysGetTheirSweep(t *testing.T) {
 	from := memstate.New()
@@ -127,7 +121,7 @@ func TestKeysGetTheirSweep(t *testing.T) {
 		t.Fatal(err)
 	}
 	commit(t, from, state.Commit{Actor: large, Fence: largeFence, Put: []state.Row{{Name: "k/Add\x00one"}}})
-	for want, to := range []state.Store{memstate.New(), unpruned{memstate.New()}} {
+	for want, to := range []state.Store{memstate.New(), statetest.Wrap(memstate.New(), statetest.Hooks{WithoutPruning: true})} {
 		if read, err := storecopy.State(t.Context(), from, to, nil); err != nil || read != sumOf(t, to) {
 			t.Fatalf("the copy has read %+v: %v", read, err)
 		}

@@ -163,7 +163,7 @@ func describeForum(ctx context.Context, b *strings.Builder, store state.Store, i
 	for _, h := range a.OpenRows() {
 		fmt.Fprintf(b, "  collection %x: last number %d, dropped %t\n", h.ID, h.Last, h.IsDropped)
 		for spans := h.Visible(state.Span{To: state.EndOfKeys}); len(spans) > 0 && !h.IsDropped; spans = spans[1:] {
-			page, err := state.RowsOf(ctx, store, state.RowQuery{Actor: id, Collection: h.ID, Spans: spans[:1], Limit: 1000})
+			page, err := store.Rows(ctx, state.RowQuery{Actor: id, Collection: h.ID, Spans: spans[:1], Limit: 1000})
 			if err != nil || page.More {
 				return errors.Join(err, errors.New("the rows were not all read"))
 			}

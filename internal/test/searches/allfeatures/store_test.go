@@ -37,19 +37,13 @@ type store struct {
 func (s *store) open() state.Store {
 	var inner state.Store = memstate.New()
 	if !s.isLikePostgres() {
-		inner = unpruned{inner}
+		inner = statetest.Wrap(inner, statetest.Hooks{WithoutPruning: true})
 	}
 	return statetest.Wrap(inner, statetest.Hooks{Commit: s.commit, Limits: s.limits})
 }
 
 // isLikePostgres is true in half of the histories. Their store prunes idempotency keys, and takes large commits.
 func (s *store) isLikePostgres() bool { return s.w.seed%2 == 1 }
-
-// unpruned hides that a store is a state.Pruner, which etcd is not.
-type unpruned struct{ state.Store }
-
-func (unpruned) AllowsRows(state.Store) bool      { return true }
-func (unpruned) AllowsBulkReads(state.Store) bool { return true }
 
 const (
 	proofPrefix = "proof of run "
