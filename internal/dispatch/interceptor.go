@@ -3,6 +3,7 @@ package dispatch
 import (
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -25,6 +26,10 @@ type interception struct {
 	// returned is the failure of their latest call of next, or nil. They have got it as returnedErr.
 	returned    *rpc.Failure
 	returnedErr error
+
+	// numbering guards the two flags, because an interceptor may return while its call of next still runs.
+	numbering               sync.Mutex
+	isNumbered, hasReturned bool
 }
 
 // intercept makes a call through the node's outbound interceptors. It adds an outcome to errors of the interceptors. If they
@@ -45,6 +50,10 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Me
 	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
 		Peer: d.Session.ID(), Values: o.Headers, Origin: o}
 	reply, err = d.outbound(ctx, info, o.Request)
+
+	o.numbering.Lock()
+	o.hasReturned = true
+	o.numbering.Unlock()
 
 	needsReply := o.Method.Replies() && !o.isStored()
 	switch {
@@ -92,6 +101,9 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 
 	var reply proto.Message
 	fail := o.takeChanges(ctx, c.Values, req)
+	if fail == nil {
+		fail = d.numberOnce(ctx, o)
+	}
 	switch {
 	case fail == nil:
 		reply, fail = d.send(ctx, o)
@@ -105,6 +117,23 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 		return nil, o.returnedErr
 	}
 	return reply, nil
+}
+
+// numberOnce numbers a call when the interceptors first pass it on. So they see an early refusal like any other, and can repeat the call.
+// All their repeats have one ID.
+func (d *Dispatcher) numberOnce(ctx context.Context, o *outgoing) *rpc.Failure {
+	o.numbering.Lock()
+	defer o.numbering.Unlock()
+	if o.isNumbered {
+		return nil
+	}
+	if o.hasReturned && o.Level == guarantee.ExactlyOnce { // nobody would finish the number, and later calls would wait for it
+		return rpc.Refuse(connect.CodeInternal, "an outbound interceptor passed a call of %s on after it had returned: wait for next", o.Method.Path())
+	}
+
+	fail := d.number(ctx, o)
+	o.isNumbered = fail == nil
+	return fail
 }
 
 // takeChanges checks the request and the headers that the interceptors pass on, and gives them to the call. prepared are the headers that

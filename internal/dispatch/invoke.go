@@ -66,8 +66,8 @@ func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, ta
 // call makes a call in these stages:
 //
 //  1. prepare checks it, and sets its shard, level and deadline. A call of a handler joins the handler's transaction.
-//  2. number gives it the ID by which the actor recognizes a repeat.
-//  3. The outbound interceptors see it.
+//  2. The outbound interceptors see it.
+//  3. number gives it the ID by which the actor recognizes a repeat.
 //  4. send brings it to the owner of the actor, and retries failed attempts.
 func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message, err error) {
 	if d.Tracer != nil {
@@ -79,16 +79,16 @@ func (d *Dispatcher) call(ctx context.Context, o *outgoing) (reply proto.Message
 
 	fail := d.prepare(ctx, o)
 	limit := o.Deadline // interceptors may shorten it
-	if fail == nil {
-		fail = d.number(ctx, o)
-	}
 
 	switch {
 	case fail != nil:
 	case d.outbound != nil:
 		reply, fail, err = d.intercept(ctx, o)
 	default:
-		reply, fail = d.send(ctx, o)
+		fail = d.number(ctx, o)
+		if fail == nil {
+			reply, fail = d.send(ctx, o)
+		}
 	}
 	if err == nil {
 		err = fail.Err()

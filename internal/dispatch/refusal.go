@@ -27,7 +27,7 @@ func (d *Dispatcher) MayRefuse(m *rpc.Method) bool {
 // for a number, and that number takes room from others until all earlier calls to the actor have ended.
 func (d *Dispatcher) refuseUnnumbered(o *outgoing) *rpc.Failure {
 	isFromOutside := o.turn == nil && o.scope == nil
-	if s := d.localShard(o); s != nil && isFromOutside && d.outbound == nil {
+	if s := d.localShard(o); s != nil && isFromOutside {
 		return s.Refusal(&o.Call, true)
 	}
 	return nil
