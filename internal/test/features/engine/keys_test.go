@@ -36,17 +36,35 @@ type keyedWorld struct {
 	a      probev1cajun.CounterPid
 	// reads counts the reads of single keys.
 	reads atomic.Int64
+	// prunes is true if the store deletes old keys. Otherwise their actor sweeps them.
+	prunes bool
+	// losesPasses makes each step of pruning fail that is not the first one of its pass.
+	losesPasses atomic.Bool
 }
 
-// withKeyedCounter runs a test in fake time. The counter has answered a call with the key "first".
+func (w *keyedWorld) prune(ctx context.Context, p state.Pruning, next statetest.PruneFunc) (state.RowPosition, error) {
+	if w.losesPasses.Load() && p.From != (state.RowPosition{}) {
+		return state.RowPosition{}, statetest.ErrUnknown
+	}
+	return next(ctx, p)
+}
+
+// withKeyedCounter runs a test in fake time, with a store that prunes and with one that does not. The counter has answered a call with
+// the key "first".
 func withKeyedCounter(t *testing.T, f func(t *testing.T, w *keyedWorld)) {
 	t.Parallel()
+	t.Run("pruning", func(t *testing.T) { runKeyed(t, true, f) })
+	t.Run("sweeps", func(t *testing.T) { runKeyed(t, false, f) })
+}
+
+func runKeyed(t *testing.T, prunes bool, f func(t *testing.T, w *keyedWorld)) {
 	bubble.Test(t, func(t *testing.T) {
 		store := memstate.New()
-		faults := statetest.NewUnreliable(store, nil)
-		w := &keyedWorld{deletions: deletions{newWorld(t, 3, cajun.WithState(faults.Store())), store}, faults: faults}
+		w := &keyedWorld{prunes: prunes}
+		w.faults = statetest.NewUnreliable(statetest.Wrap(store, statetest.Hooks{Prune: w.prune, WithoutPruning: !prunes}), nil)
+		w.deletions = deletions{newWorld(t, 3, cajun.WithState(w.faults.Store())), store}
 		w.a = w.counterOn(0, 1, "a")
-		faults.SetReadPlan(func(_ context.Context, q state.RowQuery, isAnswer bool) error {
+		w.faults.SetReadPlan(func(_ context.Context, q state.RowQuery, isAnswer bool) error {
 			if isAnswer && q.Spans[0].IsKey() {
 				w.reads.Add(1)
 			}
@@ -166,12 +184,14 @@ func TestManyKeys(t *testing.T) {
 			}
 			return nil
 		})
+		w.losesPasses.Store(true)
 		w.skip(4 * time.Hour)
 		if left := w.keysLeft(); left == 0 || left >= n {
-			t.Fatalf("%d keys are left after 20 steps", left)
+			t.Fatalf("%d keys are left after the first steps", left)
 		}
 		w.Kill(owner)
 		w.faults.SetReadPlan(nil)
+		w.losesPasses.Store(false)
 		w.Restart(owner)
 		during(time.Minute)
 		w.skip(time.Hour)
@@ -317,6 +337,9 @@ func TestFewKeysLeaveWithoutCalls(t *testing.T) {
 			w.add("first", 2+sum)
 			if sum == 1 {
 				w.Kill(w.Owner(w.a))
+				if w.prunes { // only the owner of a shard prunes it, and Advance waits for owners only where work is due
+					during(time.Minute)
+				}
 			}
 			w.Advance(27 * time.Hour)
 			if w.keysLeft() != 0 {

@@ -34,6 +34,8 @@ type program struct {
 	flowQueue *cajun.QueueOptions
 	// hasDefault makes the constructor change the state.
 	hasDefault bool
+	// sweeps gives the program a store that does not prune, so that its actors delete their idempotency keys.
+	sweeps bool
 	// onActivate and onPassivate have the hooks by the keys of their actors.
 	onActivate, onPassivate map[string]handler
 	// flow is the code of Flow.

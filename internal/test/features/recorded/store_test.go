@@ -31,7 +31,7 @@ type store struct {
 }
 
 func (s *store) wrap(inner state.Store) state.Store {
-	return statetest.Wrap(inner, statetest.Hooks{Limits: s.limits, Rows: s.rows, Commit: s.commit})
+	return statetest.Wrap(inner, statetest.Hooks{Limits: s.limits, Rows: s.rows, Commit: s.commit, WithoutPruning: s.w.program.sweeps})
 }
 
 // An event is the commit of one actor, or a read that has failed.

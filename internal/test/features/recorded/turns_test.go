@@ -126,7 +126,9 @@ func TestTransactions(t *testing.T) {
 }
 
 func TestKeys(t *testing.T) {
-	record(t, time.Second, plain(), func(w *world) {
+	p := plain()
+	p.sweeps = true
+	record(t, time.Second, p, func(w *world) {
 		keyed := func(name, actor, key string, steps ...handler) {
 			w.call(cajun.WithIdempotencyKey(w.ctx, key), name, w.cell(actor).Do, steps...)
 		}
@@ -147,7 +149,9 @@ func TestKeys(t *testing.T) {
 
 // TestKeySweep has more keys than an actor keeps in memory, so that the sweep reads them.
 func TestKeySweep(t *testing.T) {
-	record(t, time.Minute, plain(), func(w *world) {
+	p := plain()
+	p.sweeps = true
+	record(t, time.Minute, p, func(w *world) {
 		w.do("a state", "a", add(1))
 		w.step("many keys", func() (err error) {
 			for i := 0; i < 300 && err == nil; i++ {
