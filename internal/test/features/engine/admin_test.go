@@ -13,6 +13,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // TestAdminShowsTheCluster checks that each node answers for all nodes, and names the nodes that do not answer.
@@ -66,6 +67,7 @@ func TestAdminShowsTheCluster(t *testing.T) {
 
 // TestAdminListsActors checks the pages of the list, and that busy actors come first with their methods.
 func TestAdminListsActors(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the times of calls are recorded with the metrics
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
 		admin := w.Node(0).Runtime().Admin()
@@ -234,6 +236,7 @@ func TestAdminShowsAnActor(t *testing.T) {
 
 // TestAdminRemembersCalls checks the latest calls of an actor, its error, and the statistics of its method.
 func TestAdminRemembersCalls(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the times of calls are recorded with the metrics
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
 		admin := w.Node(0).Runtime().Admin()

@@ -160,6 +160,7 @@ type callerKey struct{}
 // TestContextOfHandlers checks that a handler gets the headers and the deadline of its caller, but no other values of
 // the caller's context.
 func TestContextOfHandlers(t *testing.T) {
+	neutral.Except(t, neutral.Tracing) // a tracer sets the header traceparent itself
 	t.Parallel()
 	w := newWorld(t, 2)
 	var nested probev1cajun.EchoPid

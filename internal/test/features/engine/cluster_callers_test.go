@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -55,7 +56,7 @@ func newCallers(t *testing.T) *callers {
 func (c *callers) start(meta metadata.Store) *cajun.Node {
 	c.t.Helper()
 	node, err := cajun.Start(c.t.Context(), c.stage.options(), cajun.WithMetadata(meta), cajun.WithState(c.records),
-		cajun.WithTransport(c.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		cajun.WithTransport(c.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)), neutral.Options(c.t))
 	if err != nil {
 		c.t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -62,7 +63,7 @@ func (s *storm) start(i int) {
 			own = cajun.WithClientOnly()
 		}
 		n, err := cajun.Start(s.t.Context(), own, cajun.WithMetadata(d.Metadata(s.meta)), cajun.WithState(d.State(s.records)),
-			cajun.WithTransport(s.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+			cajun.WithTransport(s.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)), neutral.Options(s.t))
 		if err == nil {
 			s.mu.Lock()
 			defer s.mu.Unlock()

@@ -87,6 +87,7 @@ func read[M proto.Message](t *testing.T, reply proto.Message, into M) M {
 
 // TestCallByDescriptor checks calls and one-way calls of a kind that is known only by its descriptor.
 func TestCallByDescriptor(t *testing.T) {
+	neutral.Except(t, neutral.Outbound) // interceptors get decoded messages
 	w := newWorld(t, 2)
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		for _, binary := range []bool{true, false} {
@@ -114,6 +115,7 @@ func TestCallByDescriptor(t *testing.T) {
 // TestForeignBinaryRequestsAreNotDecoded checks that a node does not decode binary requests for kinds that it does
 // not host. It decodes JSON.
 func TestForeignBinaryRequestsAreNotDecoded(t *testing.T) {
+	neutral.Except(t, neutral.Outbound) // interceptors get decoded messages
 	w := newWorld(t, 1)
 	m := dynamic(t, w.Client(), probev1cajun.EchoKind, "Echo")
 	if _, empty := m.NewRequest(true).(*emptypb.Empty); !empty {

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // metricsOf returns the values of a node's metrics, with their labels.
@@ -42,6 +43,7 @@ func wantMetrics(t *testing.T, n *cajun.Node, want map[string]string) {
 
 // TestMetrics checks the metrics of calls, commits, timers, messages and shards.
 func TestMetrics(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2, cajun.WithLogger(slog.New(slog.DiscardHandler)))
@@ -93,6 +95,7 @@ func TestMetrics(t *testing.T) {
 
 // TestShardMetrics checks that moves of shards are told from failovers.
 func TestShardMetrics(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
 	t.Parallel()
 	for _, test := range []struct {
 		name             string

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -53,7 +54,7 @@ func backup(t *testing.T, from metadata.Store) *memmeta.Store {
 // startOn starts a node on the given stores.
 func startOn(t *testing.T, m metadata.Store, s state.Store, network *memlink.Network, opts ...cajun.Option) (*cajun.Node, error) {
 	opts = append(opts, cajun.WithMetadata(m), cajun.WithState(s), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
-	return cajun.Start(testContext(t), opts...)
+	return cajun.Start(testContext(t), append(opts, neutral.Options(t))...)
 }
 
 // lostID returns the cluster's ID from the error of a node that starts with an empty metadata store.

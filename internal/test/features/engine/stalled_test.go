@@ -12,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -36,6 +37,7 @@ var errUnlisted = errors.New("the list is broken")
 
 // TestStalledBackgroundWork checks that the gauge and the API show background work while it fails, and not for long afterwards.
 func TestStalledBackgroundWork(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		store := new(unlistingStore)

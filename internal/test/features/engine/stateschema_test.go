@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -69,8 +70,8 @@ func cells[S proto.Message]() cajun.Option {
 }
 
 func (v *versions) start(opts ...cajun.Option) (*cajun.Node, error) {
-	return cajun.Start(v.t.Context(), append([]cajun.Option{cajun.WithMetadata(v.metadata), cajun.WithState(v.state),
-		cajun.WithTransport(v.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler))}, opts...)...)
+	return cajun.Start(v.t.Context(), cajun.WithMetadata(v.metadata), cajun.WithState(v.state), cajun.WithTransport(v.network.Transport()),
+		cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...), neutral.Options(v.t))
 }
 
 // run starts a node, calls f and stops the node.

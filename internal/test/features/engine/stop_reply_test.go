@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/connectlink"
@@ -159,7 +160,7 @@ func TestRepliesInTheSendBufferOfTCP(t *testing.T) {
 	stage := newStage()
 	stores := cajun.Options(cajun.WithMetadata(memmeta.New()), cajun.WithState(memstate.New()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	start := func(opts ...cajun.Option) *cajun.Node {
-		node, err := cajun.Start(testContext(t), stores, cajun.Options(opts...))
+		node, err := cajun.Start(testContext(t), stores, cajun.Options(opts...), neutral.Options(t))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -284,6 +285,7 @@ func (w warningsTo) Write(line []byte) (int, error) {
 }
 
 func TestUnservedWorkIsReported(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
 	for name, program := range map[string]cajun.Option{
 		"method": newBills[number]("test.Bill").hostOnly(), "kind": newBills[number]("test.Invoice").host(),
 	} {
@@ -332,6 +334,7 @@ func TestUnservedActorsAreReported(t *testing.T) {
 }
 
 func TestHopelessQueueCountsAsBlocked(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
 	bubble.Test(t, func(t *testing.T) {
 		const blocked = `cajun_queue_blocked{cajun_kind="test.Bill",rpc_method="test.Bill/Book"}`
 		v := newVersions(t)

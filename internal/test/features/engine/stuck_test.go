@@ -21,6 +21,7 @@ import (
 const untilAbandoned = 6 * time.Minute
 
 func TestMetricsOfStuckHandlers(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)))

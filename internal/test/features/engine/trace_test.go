@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // spans is the output of a tracer provider.
@@ -49,6 +50,7 @@ func (s spans) one(t *testing.T, name string, kind trace.SpanKind) sdk.ReadOnlyS
 
 func tracedWorld(t *testing.T, sampler sdk.Sampler, opts ...cajun.Option) (*world, *sdk.TracerProvider, spans) {
 	t.Helper()
+	neutral.Except(t, neutral.Tracing) // the test has a tracer of its own
 	recorder := tracetest.NewSpanRecorder()
 	provider := sdk.NewTracerProvider(sdk.WithSpanProcessor(recorder), sdk.WithSampler(sampler))
 	w := newWorld(t, 2, append(opts, cajun.WithTracerProvider(provider))...)

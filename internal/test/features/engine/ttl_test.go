@@ -186,7 +186,7 @@ func (r *releases) deploy(ttl time.Duration, indexes ...rpc.Index) {
 		cajun.WithTransport(r.network.Transport()), cajun.HostWithState(kind,
 			func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 				return &counter{stage: s, self: self, state: st}, nil
-			}, cajun.Handle(r.add, (*counter).Add)))
+			}, cajun.Handle(r.add, (*counter).Add)), neutral.Options(r.T))
 	if err != nil {
 		r.Fatal(err)
 	}

@@ -19,6 +19,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -179,7 +180,7 @@ func metrics(t *testing.T, opts ...cajun.Option) (provided int, written string) 
 	t.Helper()
 	reader := sdkmetric.NewManualReader()
 	k := newCounters(new(cajun.Kind), cajun.MethodOptions{})
-	c := neutral.Start(t, 1, k.host(), cajun.WithMeterProvider(sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))), cajun.Options(opts...))
+	c := cajuntest.Start(t, 1, k.host(), cajun.WithMeterProvider(sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))), cajun.Options(opts...))
 	k.add(t, c.Node(0), "a")
 	var got metricdata.ResourceMetrics
 	if err := reader.Collect(t.Context(), &got); err != nil {
