@@ -17,12 +17,8 @@ import (
 // metricsOf returns the values of a node's metrics, with their labels.
 func metricsOf(t *testing.T, n *cajun.Node) map[string]string {
 	t.Helper()
-	var text strings.Builder
-	if err := n.WriteMetrics(&text); err != nil {
-		t.Fatal(err)
-	}
 	values := make(map[string]string)
-	for line := range strings.Lines(text.String()) {
+	for line := range strings.Lines(neutral.Metrics(t, n)) {
 		if i := strings.LastIndexByte(line, ' '); !strings.HasPrefix(line, "#") {
 			values[line[:i]] = strings.TrimSpace(line[i:])
 		}
