@@ -24,7 +24,7 @@ func start(t *testing.T, store state.Store, hosts cajun.Option) *cajuntest.Clust
 	return neutral.Start(t, nodes, hosts, cajun.WithState(store), cajun.WithRowCache(16<<10), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 }
 
-// slow is a store in memory whose commits take time, so that handlers read rows whose commit is on its way.
+// slow makes commits take time, so that handlers read rows whose commit is on its way.
 type slow struct {
 	random seed.Random
 }

@@ -105,9 +105,10 @@ func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 		s.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return quickNote.Send(ctx, cajun.NewPid(self, quickKind, "z"), &probev1.AddRequest{Amount: 1})
 		})
-		c := neutral.Start(t, 2, cajun.WithState(store.wrap(memstate.New())), cajun.HostWithState(quickKind, func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
-			return &counter{stage: s, self: self, state: st}, nil
-		}, cajun.Handle(quickAdd, (*counter).Add), cajun.HandleOneWay(quickNote, (*counter).Note)))
+		c := neutral.Start(t, 2, cajun.WithState(store.wrap(memstate.New())),
+			cajun.HostWithState(quickKind, func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
+				return &counter{stage: s, self: self, state: st}, nil
+			}, cajun.Handle(quickAdd, (*counter).Add), cajun.HandleOneWay(quickNote, (*counter).Note)))
 		pid := func(key string) cajun.Pid { return cajun.NewPid(c.Node(0), quickKind, key) }
 		if _, err := quickAdd.Call(testContext(t), pid("x"), &probev1.AddRequest{}); err != nil {
 			t.Fatal(err)

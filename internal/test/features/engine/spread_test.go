@@ -90,7 +90,7 @@ func TestTransactionOverTwoDatabases(t *testing.T) {
 	}
 }
 
-// silentStore is a store whose server stops answering when silent is set.
+// silentStore makes a store stop answering when silent is set.
 type silentStore struct{ silent atomic.Bool }
 
 func (s *silentStore) wrap(inner state.Store) state.Store {

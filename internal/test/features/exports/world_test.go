@@ -275,7 +275,7 @@ func edit(t *testing.T, s state.Store, a state.Actor, change func(*state.Commit)
 	}
 }
 
-// watched is a store whose functions run around its commits and before its reads of rows.
+// watched has functions that run around the commits of a store, and before its reads of rows.
 type watched struct {
 	before, after func(state.Commit)
 	reads         func()

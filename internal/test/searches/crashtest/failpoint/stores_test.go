@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// watchedState is a state store with points around its methods.
+// watchedState puts points around the methods of a state store.
 type watchedState struct {
 	trap *trap
 	wire *wire
