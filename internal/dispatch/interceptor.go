@@ -149,7 +149,19 @@ func (o *outgoing) takeChanges(ctx context.Context, prepared map[string]string, 
 		return fail
 	}
 
-	headers := rpc.AddPrincipal(callOptionsFrom(ctx).headers, prepared[rpc.PrincipalHeader])
+	options := callOptionsFrom(ctx)
+	if o.wouldIgnore(options) {
+		return rpc.Refuse(connect.CodeInternal, "an outbound interceptor gave a call of %s an idempotency key or a higher delivery level, "+
+			"which are fixed before it runs: set them in the context of the caller", o.Method.Path())
+	}
+	headers := rpc.AddPrincipal(options.headers, prepared[rpc.PrincipalHeader])
 	o.Headers = rpc.ForwardTrace(prepared, headers)
 	return checkHeaders(headers)
+}
+
+// wouldIgnore reports whether the options that an interceptor passes on ask for a guarantee that the caller has not asked for.
+func (o *outgoing) wouldIgnore(passed callOptions) bool {
+	own := callOptionsFrom(o.callerCtx)
+	hasOtherKey := passed.key != nil && (own.key == nil || own.key.key != passed.key.key)
+	return hasOtherKey || passed.level > max(own.level, o.Level)
 }

@@ -149,3 +149,27 @@ func TestRefusalOfRerunIsNotStored(t *testing.T) {
 		w.want("b", 1, "")
 	}, cajun.WithInbound(limit))
 }
+
+// TestInterceptorCannotAddGuarantee would otherwise let a program rely on a key that no call has.
+func TestInterceptorCannotAddGuarantee(t *testing.T) {
+	for name, add := range map[string]func(context.Context) context.Context{
+		"key":   func(ctx context.Context) context.Context { return cajun.WithIdempotencyKey(ctx, "k") },
+		"level": func(ctx context.Context) context.Context { return cajun.WithLevel(ctx, guarantee.ExactlyOnce) },
+	} {
+		adding := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error) {
+			return next(add(ctx))
+		})
+		run(t, name, 1, func(w *world) {
+			runs := 0
+			count := func(context.Context, *cell) error {
+				runs++
+				return nil
+			}
+			_, err := w.cell("b").Try(w.ctx, w.script(count))
+			if runs > 0 || cajun.OutcomeOf(err) != guarantee.NotExecuted {
+				w.t.Errorf("the handler has run %d times, and the call returns %v", runs, err)
+			}
+			w.check(errOf(w.cell("b").Try(add(w.ctx), w.script(count)))) // the caller has the same wish
+		}, cajun.WithOutbound(adding))
+	}
+}
