@@ -360,23 +360,26 @@ func (c *call) detach() (joined *call) {
 
 // answerRepeats sends the result of a call to the callers of its repeats. joined may be nil.
 func (joined *call) answerRepeats(r rpc.Result) {
-	if joined == nil {
-		return
-	}
-
-	isInterrupted := r.Fail != nil && r.Fail.Interrupted
-	mayBeOtherCaller := joined.CallID.Key != ""
-	if isInterrupted && (r.Fail.Code != connect.CodeDeadlineExceeded || mayBeOtherCaller) {
-		// Another caller has stopped waiting, but the caller of the repeat has not. If both are
-		// the same caller, a passed deadline applies to the repeat, too.
-		r.Fail = &rpc.Failure{Code: connect.CodeUnavailable, Outcome: r.Fail.Outcome, Retryable: true,
-			Message: "an earlier attempt has ended: " + r.Fail.Message}
-	}
-
+	fail := r.Fail
 	for j := joined; j != nil; j = j.next {
+		r.Fail = j.failureOfRepeat(fail)
 		r.Replayed = j.CallID.Key != "" && !j.repeat
 		j.answer(r)
 	}
+}
+
+// failureOfRepeat returns what a repeat gets for the failure of the call that it has joined, which may be nil. If the caller of that call has
+// stopped waiting, the repeat is retried, unless its own deadline has passed, too.
+func (c *call) failureOfRepeat(fail *rpc.Failure) *rpc.Failure {
+	if fail == nil || !fail.Interrupted {
+		return fail
+	}
+	sharesDeadline := c.isMessage || !time.Now().Before(c.turn.deadline) // the sender of a message has to count the timeout
+	if fail.Code == connect.CodeDeadlineExceeded && sharesDeadline {
+		return fail
+	}
+	return &rpc.Failure{Code: connect.CodeUnavailable, Outcome: fail.Outcome, Retryable: true,
+		Message: "an earlier attempt has ended: " + fail.Message}
 }
 
 // isStoredTask reports whether the turn runs a stored task.

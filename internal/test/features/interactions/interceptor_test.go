@@ -75,6 +75,7 @@ func TestEachRetryOfInterceptorHasItsTimeout(t *testing.T) {
 			makeCall(w, all(add(1), func(ctx context.Context, _ *cell) error {
 				if attempts.Add(1) == 1 {
 					<-ctx.Done()
+					time.Sleep(100 * time.Millisecond) // the second attempt arrives meanwhile
 				}
 				return ctx.Err()
 			}))
