@@ -23,7 +23,7 @@ type (
 	sagaProcess = cajun.Process[*words]
 )
 
-// sagas describes a kind whose workflow Run awaits the workflow Ask of a second actor, which waits for Note.
+// sagas describes a kind whose workflow Run awaits the workflow Ask of a second actor, which waits for Note, also if it is cancelled.
 type sagas struct {
 	kind      *cajun.Kind
 	run       *cajun.OneWay[*words]
@@ -70,8 +70,9 @@ func (s sagas) host() cajun.Option {
 	}
 	child := func(p *sagaProcess, r *words) (*words, error) {
 		return new(words), runSaga(p, r, func() error {
-			cajun.Wait(p, "approval", cajun.NoLimit, func(log *words) (bool, bool) { return true, strings.Contains(log.GetValue(), "approved") })
-			return nil
+			p.Compensate(func(p *sagaProcess) error { return awaitApproval(p, "approval of the refund") })
+			p.Compensate(func(p *sagaProcess) error { return noteTurn(p, "refund", "refunding ") })
+			return awaitApproval(p, "approval")
 		})
 	}
 	note := func(log *words, _ context.Context, r *words) (*words, error) {
@@ -82,13 +83,22 @@ func (s sagas) host() cajun.Option {
 		cajun.HandleProcess(s.run, parent), cajun.HandleProcessWithReply(s.ask, child), cajun.Handle(s.note, note))
 }
 
+func noteTurn(p *sagaProcess, name, text string) error {
+	return p.Turn(name, func(_ context.Context, log *words) error {
+		log.Value += text
+		return nil
+	})
+}
+
+func awaitApproval(p *sagaProcess, name string) error {
+	cajun.Wait(p, name, cajun.NoLimit, func(log *words) (bool, bool) { return true, strings.Contains(log.GetValue(), "approved") })
+	return nil
+}
+
 // runSaga notes each turn, with the version of the workflow and the size of its request.
 func runSaga(p *sagaProcess, r *words, wait func() error) error {
 	turn := func(p *sagaProcess, name string) error {
-		return p.Turn(name, func(_ context.Context, log *words) error {
-			log.Value += sagaTurn(name, p.Version(), len(r.GetValue()))
-			return nil
-		})
+		return noteTurn(p, name, sagaTurn(name, p.Version(), len(r.GetValue())))
 	}
 
 	p.Compensate(func(p *sagaProcess) error { return turn(p, "undo") })
@@ -116,13 +126,13 @@ type saga struct {
 type traveller struct {
 	node *cajun.Node
 	key  string
-	// open has the sagas that wait, and ending those that are approved or cancelled.
-	open, ending []saga
+	// open has the sagas that wait, cancelled those that wait in a compensation, and ending those that are approved.
+	open, cancelled, ending []saga
 }
 
-// turnOver approves or cancels the open sagas, and starts one of each sort.
+// turnOver advances the sagas, and starts one of each sort.
 func (t *traveller) turnOver(ctx context.Context) error {
-	if err := t.endOpen(ctx); err != nil {
+	if err := t.advance(ctx); err != nil {
 		return err
 	}
 
@@ -130,7 +140,7 @@ func (t *traveller) turnOver(ctx context.Context) error {
 		kind := newSagas(uint32(version))
 		for _, size := range []int{1, largeBytes} {
 			for _, isCancelled := range []bool{false, true} {
-				key := fmt.Sprint(t.key, "-", len(t.ending)+len(t.open))
+				key := fmt.Sprint(t.key, "-", len(t.open)+len(t.cancelled)+len(t.ending))
 				s := saga{kind.pid(t.node, key), kind.pid(t.node, key+"-child"), version, size, isCancelled}
 				if err := s.parent.Run(ctx, wrapperspb.String(strings.Repeat("x", size))); err != nil {
 					return err
@@ -142,21 +152,40 @@ func (t *traveller) turnOver(ctx context.Context) error {
 	return nil
 }
 
-func (t *traveller) endOpen(ctx context.Context) error {
+// advance approves the cancelled sagas, and approves or cancels the open ones. So a cancellation also lasts while a node is replaced.
+func (t *traveller) advance(ctx context.Context) error {
+	toApprove := t.cancelled
+	t.cancelled = nil
 	for _, s := range t.open {
-		if err := s.end(ctx); err != nil {
+		if err := s.child.awaitLog(ctx, s.turn("book")); err != nil {
 			return err
 		}
+		if !s.isCancelled {
+			toApprove = append(toApprove, s)
+			continue
+		}
+		if err := cajun.Cancel(ctx, s.parent.Run); err != nil {
+			return err
+		}
+		t.cancelled = append(t.cancelled, s)
 	}
-	t.ending = append(t.ending, t.open...)
 	t.open = nil
+
+	for _, s := range toApprove {
+		if err := s.approve(ctx); err != nil {
+			return err
+		}
+		t.ending = append(t.ending, s)
+	}
 	return nil
 }
 
 // audit ends all sagas, and checks that each turn has run once, with the whole request.
 func (t *traveller) audit(ctx context.Context) error {
-	if err := t.endOpen(ctx); err != nil {
-		return err
+	for len(t.open)+len(t.cancelled) > 0 {
+		if err := t.advance(ctx); err != nil {
+			return err
+		}
 	}
 
 	for _, s := range t.ending {
@@ -164,7 +193,7 @@ func (t *traveller) audit(ctx context.Context) error {
 		child := s.turn("book") + "approved " + s.turn("close")
 		if s.isCancelled {
 			parent = s.turn("book") + s.turn("undo")
-			child = parent
+			child = s.turn("book") + "refunding approved " + s.turn("undo")
 		}
 		if err := errors.Join(s.parent.awaitLog(ctx, parent), s.child.awaitLog(ctx, child)); err != nil {
 			return err
@@ -175,12 +204,12 @@ func (t *traveller) audit(ctx context.Context) error {
 
 func (s saga) turn(name string) string { return sagaTurn(name, s.version, s.size) }
 
-func (s saga) end(ctx context.Context) error {
-	if err := s.child.awaitLog(ctx, s.turn("book")); err != nil {
-		return err
-	}
+// approve lets the child go on. If the saga is cancelled, it first waits until the child knows that.
+func (s saga) approve(ctx context.Context) error {
 	if s.isCancelled {
-		return cajun.Cancel(ctx, s.parent.Run)
+		if err := s.child.awaitLog(ctx, s.turn("book")+"refunding "); err != nil {
+			return err
+		}
 	}
 	_, err := s.child.Note(ctx, wrapperspb.String("approved "))
 	return err
