@@ -87,7 +87,7 @@ type shardPass struct {
 func (p *shardPass) read(after string) ([]state.Stored, error) {
 	ctx, cancel := context.WithTimeout(p.shard.ctx, loadTimeout)
 	defer cancel()
-	return p.shard.node.State.Scan(journal.WithFirstRows(ctx, p.shard.node.State), p.shard.id, after, refreshPage)
+	return p.shard.node.State.Scan(journal.WithFirstRows(ctx), p.shard.id, after, refreshPage)
 }
 
 // check checks a stored actor, and starts to refresh it if necessary. It returns false if the shard is gone.

@@ -279,7 +279,7 @@ func (r *Refresher) isEmpty(ctx context.Context, shard state.Shard) bool {
 	}
 	ctx, cancel := context.WithTimeout(ctx, storeTimeout)
 	defer cancel()
-	first, err := r.State.Scan(journal.WithFirstRows(ctx, r.State), shard, "", 1)
+	first, err := r.State.Scan(journal.WithFirstRows(ctx), shard, "", 1)
 	if err == nil && len(first) > 0 {
 		_, err = r.Manager.Claim(ctx, shard)
 	}

@@ -134,7 +134,7 @@ func TestWithoutCollections(t *testing.T) {
 	wantRefusal(open(t, schema, plain), "lacks rights on collection_rows, load_v5")
 }
 
-// TestAdditionWaitsForOtherMigrations holds the lock of all migrations. A node that gave up would start without collections.
+// TestAdditionWaitsForOtherMigrations holds the lock of all migrations. A node that gave up would not start.
 func TestAdditionWaitsForOtherMigrations(t *testing.T) {
 	thorough.Only(t, "it waits longer than an addition waits for a table")
 	own := database(t, "")

@@ -65,7 +65,7 @@ func (r *reading) Rows(ctx context.Context, q state.RowQuery) (state.RowPage, er
 // peek reads an actor. Its version is 0 if it is not stored.
 func (r *reading) peek(ctx context.Context, id state.Actor) (Actor, error) {
 	fence := r.fences[id.Shard]
-	snapshot, err := state.Peek(journal.WithFirstRows(ctx, r), r, id, &fence)
+	snapshot, err := state.Peek(journal.WithFirstRows(ctx), r, id, &fence)
 	r.fences[id.Shard] = fence
 	if errors.As(err, new(*state.FencedError)) && fence == (state.Fence{}) { // the shard never had an actor
 		return Actor{ID: id}, nil

@@ -125,7 +125,7 @@ func (r *reading) listShard(ctx context.Context, after state.Actor, of *adminv1.
 		}
 	}
 	for size := firstScan; of.GetKey() == ""; size = min(4*size, largestScan) {
-		page, err := r.Scan(journal.WithFirstRows(ctx, r), after.Shard, after.Key, size)
+		page, err := r.Scan(journal.WithFirstRows(ctx), after.Shard, after.Key, size)
 		if err != nil {
 			yield(Actor{}, err)
 			return false

@@ -185,7 +185,7 @@ func (k Kind) CheckEmpty(ctx context.Context) error {
 		return err
 	}
 	return eachShard(ctx, shards, func(ctx context.Context, s state.Seal) error {
-		page, err := k.State.Scan(journal.WithFirstRows(ctx, k.State), s.Shard, "", 1)
+		page, err := k.State.Scan(journal.WithFirstRows(ctx), s.Shard, "", 1)
 		if len(page) > 0 {
 			return &RefusedError{k.Identity + " has stored actors"}
 		}

@@ -53,7 +53,7 @@ func Count(ctx context.Context, store state.Store, table *placement.Table, targe
 	if len(targets) == 0 {
 		return nil, nil
 	}
-	ctx, cancel := context.WithCancelCause(journal.WithFirstRows(ctx, store))
+	ctx, cancel := context.WithCancelCause(journal.WithFirstRows(ctx))
 	defer cancel(nil)
 	c := &counter{store: store, table: table, wanted: make(map[string][]declared.Part), found: make(map[Target]*adminv1.StoredWork),
 		silence: time.AfterFunc(patience, func() { cancel(errSilent) })}

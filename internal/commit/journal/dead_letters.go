@@ -123,7 +123,7 @@ func (a *Actor) loadDead(ctx context.Context, s *statev1.DeadSummary, first []st
 // peekItems reads an actor that the caller need not own. The rows have at least the resident dead letters. isWhole is false
 // if some of these have left meanwhile, perhaps to the outbox. See state.Peek for fence.
 func peekItems(ctx context.Context, store state.Store, a state.Actor, fence *state.Fence) (s state.Snapshot, isWhole bool, err error) {
-	ctx = WithFirstRows(ctx, store)
+	ctx = WithFirstRows(ctx)
 	s, err = state.Peek(ctx, store, a, fence)
 	first := rowsWith(s.Rows, deadRow)
 	if err != nil || len(first) < FirstRows {

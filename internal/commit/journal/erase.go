@@ -24,7 +24,7 @@ const (
 // Erase removes the first actors of a shard behind a key, with their rows, index entries and claims. The caller must have sealed the shard.
 // It returns how many it has removed, which is 0 at the end, and the last key. After an error, call it again.
 func Erase(ctx context.Context, store state.Store, of state.Seal, after string) (n int, last string, err error) {
-	page, err := store.Scan(WithFirstRows(ctx, store), of.Shard, after, erasedActors)
+	page, err := store.Scan(WithFirstRows(ctx), of.Shard, after, erasedActors)
 	if err != nil || len(page) == 0 {
 		return 0, "", err
 	}
@@ -41,7 +41,7 @@ func Erase(ctx context.Context, store state.Store, of state.Seal, after string) 
 		}
 		record := new(statev1.ActorRecord)
 		if proto.Unmarshal(stored.Record, record) != nil { // a store that wraps another one may decrypt only the results of Load
-			loaded, err := store.Load(WithFirstRows(ctx, store), c.Actor, c.Fence)
+			loaded, err := store.Load(WithFirstRows(ctx), c.Actor, c.Fence)
 			if err != nil {
 				return 0, "", err
 			}

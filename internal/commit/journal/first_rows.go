@@ -11,7 +11,7 @@ import (
 const FirstRows = 128
 
 // WithFirstRows returns the context for each Load and Scan of actors. Without it, their cost would have no limit.
-func WithFirstRows(ctx context.Context, _ state.Store) context.Context {
+func WithFirstRows(ctx context.Context) context.Context {
 	return state.WithFirstRows(ctx, &state.FirstRows{Limit: FirstRows, Prefixes: []string{
 		// The prefixes of the rows that are read on demand, in ascending order.
 		deadRow, pastRow, keyRow, stepRow,

@@ -74,7 +74,7 @@ var ErrUnfinished = errors.New("journal: the called actor has not ended the call
 // has not handled the call. It reads the store, because no request between nodes asks for such replies.
 func (j *Journal) ReplyToTurn(ctx context.Context, to state.Actor, method string, c TurnCall) (*statev1.Reply, error) {
 	var fence state.Fence
-	snapshot, err := state.Peek(WithFirstRows(ctx, j.store), j.store, to, &fence)
+	snapshot, err := state.Peek(WithFirstRows(ctx), j.store, to, &fence)
 	if fence == (state.Fence{}) {
 		return nil, nil // the shard never had an actor
 	}

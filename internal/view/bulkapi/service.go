@@ -164,7 +164,7 @@ func (s *Service) peek(ctx context.Context, id state.Actor) (state.Snapshot, err
 	known, _ := s.fences.Load(id.Shard)
 	guess, _ := known.(state.Fence)
 	fence := guess
-	stored, err := state.Peek(journal.WithFirstRows(ctx, s.node.State), s.node.State, id, &fence)
+	stored, err := state.Peek(journal.WithFirstRows(ctx), s.node.State, id, &fence)
 	if fence == (state.Fence{}) {
 		return state.Snapshot{}, nil // the shard never had an actor
 	}

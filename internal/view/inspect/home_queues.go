@@ -54,7 +54,7 @@ func (p *homePage) export(ctx context.Context, a *homeActor) error {
 
 // checkQueues returns an error that wraps ifMoved, unless the queues of an actor still have this mark.
 func (p *homePage) checkQueues(ctx context.Context, id state.Actor, mark uint64, ifMoved error) error {
-	stored, err := state.Peek(journal.WithFirstRows(ctx, p.State), p.State, id, new(state.Fence))
+	stored, err := state.Peek(journal.WithFirstRows(ctx), p.State, id, new(state.Fence))
 	if err != nil {
 		return err
 	}

@@ -193,7 +193,7 @@ func (l *Local) storedInHome(ctx context.Context, home state.Actor, from string,
 		if l.State == nil {
 			return
 		}
-		ctx := journal.WithFirstRows(ctx, l.State)
+		ctx := journal.WithFirstRows(ctx)
 		fence := state.Fence{}
 		after := max(from, home.Key+"/")
 		for _, key := range slices.Compact([]string{home.Key, home.Key + "/", after}) {

@@ -93,7 +93,7 @@ func (a *actorWork) find(ctx context.Context, number uint64) (*adminv1.Process, 
 
 // readSteps adds the steps of a process in the archive.
 func (a *actorWork) readSteps(ctx context.Context, number uint64, to map[string]*statev1.Step) error {
-	stored, err := state.Peek(journal.WithFirstRows(ctx, a.store), a.store, a.id, new(state.Fence))
+	stored, err := state.Peek(journal.WithFirstRows(ctx), a.store, a.id, new(state.Fence))
 	if err != nil {
 		return err
 	}

@@ -68,7 +68,7 @@ func (s *search) read(ctx context.Context, yield func(entry) bool) *rpc.Failure 
 		if hasYielded {
 			return errors.New("the index was built again during the loop, so actors may be missing: begin again")
 		}
-		err := s.State.Read(journal.WithFirstRows(ctx, s.State), part, journal.StateRow, func(a state.FoundActor) bool {
+		err := s.State.Read(journal.WithFirstRows(ctx), part, journal.StateRow, func(a state.FoundActor) bool {
 			if !hasYielded && !isComplete() {
 				return false
 			}

@@ -68,7 +68,7 @@ func adopt(ctx context.Context, from *Stores, space metadata.Space, id string, h
 // checkShard checks the actors of a shard.
 func (h adoption) checkShard(ctx context.Context, s state.Store, shard state.Shard) error {
 	for after := ""; ; {
-		page, err := s.Scan(journal.WithFirstRows(ctx, s), shard, after, pageSize)
+		page, err := s.Scan(journal.WithFirstRows(ctx), shard, after, pageSize)
 		if err != nil || len(page) == 0 {
 			return err
 		}

@@ -9,12 +9,14 @@
 package adminv1
 
 import (
-	v1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
-	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
 	reflect "reflect"
 	sync "sync"
 	unsafe "unsafe"
+
+	protoreflect "google.golang.org/protobuf/reflect/protoreflect"
+	protoimpl "google.golang.org/protobuf/runtime/protoimpl"
+
+	v1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
 const (
@@ -303,7 +305,7 @@ type PrepareImportResponse struct {
 	StepBytes uint32 `protobuf:"varint,4,opt,name=step_bytes,json=stepBytes,proto3" json:"step_bytes,omitempty"`
 	// The cluster's time in Unix nanoseconds.
 	NowNanos int64 `protobuf:"varint,5,opt,name=now_nanos,json=nowNanos,proto3" json:"now_nanos,omitempty"`
-	// The maximum number of idempotency keys that one actor keeps. It is 0 if the store has collections, and therefore no limit.
+	// Always 0, because an actor keeps any number of idempotency keys.
 	ActorKeys     uint32 `protobuf:"varint,6,opt,name=actor_keys,json=actorKeys,proto3" json:"actor_keys,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -112,7 +112,7 @@ func findStored(t testing.TB, store state.Store, kind, key string) state.Actor {
 	t.Helper()
 	for n := range uint32(1024) {
 		id := state.Shard{Kind: kind, Number: n}
-		actors, err := store.Scan(journal.WithFirstRows(t.Context(), store), id, "", 1000)
+		actors, err := store.Scan(journal.WithFirstRows(t.Context()), id, "", 1000)
 		if err != nil {
 			t.Fatal(err)
 		}
