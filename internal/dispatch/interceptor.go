@@ -21,15 +21,15 @@ type interception struct {
 	requestType protoreflect.MessageType
 	limit       time.Time
 	isUntimed   bool
-	// passedOn is true if the interceptors have passed the call on.
-	passedOn bool
 	// returned is the failure of their latest call of next, or nil. They have got it as returnedErr.
 	returned    *rpc.Failure
 	returnedErr error
 
-	// numbering guards the two flags, because an interceptor may return while its call of next still runs.
-	numbering               sync.Mutex
-	isNumbered, hasReturned bool
+	// An interceptor may return while its call of next still runs. ended is closed then, which ends a wait for a number. numbering guards
+	// passedOn, which is true once the call has its number and may be sent.
+	ended     chan struct{}
+	numbering sync.Mutex
+	passedOn  bool
 }
 
 // intercept makes a call through the node's outbound interceptors. It adds an outcome to errors of the interceptors. If they
@@ -39,6 +39,7 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Me
 	o.requestType = o.Request.ProtoReflect().Type()
 	o.limit = o.Deadline
 	o.isUntimed = o.Client.Untimed
+	o.ended = make(chan struct{})
 
 	if o.OwnDeadline {
 		var cancel context.CancelFunc
@@ -51,9 +52,8 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Me
 		Peer: d.Session.ID(), Values: o.Headers, Origin: o}
 	reply, err = d.outbound(ctx, info, o.Request)
 
-	o.numbering.Lock()
-	o.hasReturned = true
-	o.numbering.Unlock()
+	close(o.ended)
+	passedOn := o.wasPassedOn()
 
 	needsReply := o.Method.Replies() && !o.isStored()
 	switch {
@@ -62,7 +62,7 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Me
 		// contain the outcome of this call.
 		f := rpc.HandlerError(err)
 		f.Outcome = guarantee.MaybeExecuted
-		if !o.passedOn {
+		if !passedOn {
 			f.Outcome = guarantee.NotExecuted
 		}
 		return nil, nil, f.Err()
@@ -107,7 +107,7 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 	switch {
 	case fail == nil:
 		reply, fail = d.send(ctx, o)
-	case o.passedOn:
+	case o.wasPassedOn():
 		fail.Outcome = guarantee.MaybeExecuted
 	}
 
@@ -124,16 +124,28 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 func (d *Dispatcher) numberOnce(ctx context.Context, o *outgoing) *rpc.Failure {
 	o.numbering.Lock()
 	defer o.numbering.Unlock()
-	if o.isNumbered {
+	if o.passedOn {
 		return nil
 	}
-	if o.hasReturned && o.Level == guarantee.ExactlyOnce { // nobody would finish the number, and later calls would wait for it
-		return rpc.Refuse(connect.CodeInternal, "an outbound interceptor passed a call of %s on after it had returned: wait for next", o.Method.Path())
+	select {
+	case <-o.ended: // the caller may have got the outcome NotExecuted, and nobody would finish the number
+		return o.passedOnTooLate()
+	default:
 	}
 
 	fail := d.number(ctx, o)
-	o.isNumbered = fail == nil
+	o.passedOn = fail == nil
 	return fail
+}
+
+func (o *outgoing) wasPassedOn() bool {
+	o.numbering.Lock()
+	defer o.numbering.Unlock()
+	return o.passedOn
+}
+
+func (o *outgoing) passedOnTooLate() *rpc.Failure {
+	return rpc.Refuse(connect.CodeInternal, "an outbound interceptor had returned before its call of %s was sent: wait for next", o.Method.Path())
 }
 
 // takeChanges checks the request and the headers that the interceptors pass on, and gives them to the call. prepared are the headers that

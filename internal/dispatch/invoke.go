@@ -268,6 +268,8 @@ func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan s
 		return fail
 	case <-room:
 		return nil
+	case <-o.ended:
+		return o.passedOnTooLate()
 	case <-ctx.Done():
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while too many calls to this actor were outstanding")
 	}
@@ -277,7 +279,6 @@ func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan s
 // call goes to the actor.
 func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc.Failure) {
 	var r rpc.Result
-	o.passedOn = true
 	switch {
 	case o.audience != nil:
 		r.Fail = o.turn.Broadcast(&o.Call, o.audience)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -74,6 +75,40 @@ func TestLateNextTakesNoNumber(t *testing.T) {
 		}
 		if r, err := pid.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil || r.GetSum() != 1 {
 			t.Errorf("got %v, %v, want the sum 1", r, err)
+		}
+	})
+}
+
+// TestInterceptorGivesUpWaitForNumber returns from an interceptor while its call of next waits for earlier calls to the actor.
+func TestInterceptorGivesUpWaitForNumber(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		var all sync.WaitGroup
+		defer all.Wait()
+		w := newWorld(t, 1, hostClerk(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
+			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
+				if call.Header("impatient") == "" {
+					return next(ctx, call, req)
+				}
+				all.Go(func() {
+					if _, err := next(ctx, call, req); cajun.OutcomeOf(err) != guarantee.NotExecuted {
+						t.Errorf("the abandoned call of next returns %v", err)
+					}
+				})
+				time.Sleep(time.Millisecond)
+				return nil, errRehearsed
+			}
+		}))
+		ctx := cajun.WithLevel(testContext(t), guarantee.ExactlyOnce)
+		for range guarantee.MaxOutstanding {
+			all.Go(func() { _ = w.callClerk(ctx, "busy", 10*time.Millisecond) })
+		}
+		synctest.Wait()
+
+		began := time.Now()
+		err := w.callClerk(cajun.WithHeader(ctx, "impatient", "yes"), "busy", 0)
+		if took := time.Since(began); took != time.Millisecond || cajun.OutcomeOf(err) != guarantee.NotExecuted {
+			t.Errorf("after %v, the call returns %v", took, err)
 		}
 	})
 }
