@@ -353,14 +353,6 @@ func (c *call) handle() (r rpc.Result) {
 	return c.takeReply(reply)
 }
 
-// invoke runs the inbound interceptors and the handler.
-func (c *call) invoke(ctx context.Context, instance any) (proto.Message, error) {
-	if intercepted := c.activation.shard.node.inbound; intercepted != nil {
-		return intercepted(ctx, c.info(), c.req)
-	}
-	return c.runHandler(ctx, instance, c.req)
-}
-
 // panicked drops the instance after a panic of the handler, and returns the failure of the turn. It does not report the panic of an
 // attempt that is repeated, because another transaction may be its cause.
 func (c *call) panicked(recovered any) *rpc.Failure {
@@ -457,18 +449,6 @@ func (c *call) takeReply(reply proto.Message) rpc.Result {
 		reply = proto.Clone(reply)
 	}
 	return rpc.Result{Message: reply}
-}
-
-// invokeHandler is the innermost inbound invoker. It runs the handler.
-func invokeHandler(ctx context.Context, i rpc.Info, req proto.Message) (proto.Message, error) {
-	c := i.Origin.(*call)
-	instance := c.ownInstance()
-	if instance == nil { // an interceptor was blocked
-		return nil, turnHasEnded().Err()
-	}
-
-	c.reached = true
-	return c.runHandler(ctx, instance, req)
 }
 
 // ownInstance returns the instance for the handler of the call, or nil if the call is abandoned.

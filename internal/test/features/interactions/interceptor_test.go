@@ -174,3 +174,49 @@ func TestInterceptorCannotAddGuarantee(t *testing.T) {
 		}, cajun.WithOutbound(adding))
 	}
 }
+
+// TestFailedHandlerIsRolledBackBehindInterceptor has inbound interceptors that would commit the changes of a failed run.
+func TestFailedHandlerIsRolledBackBehindInterceptor(t *testing.T) {
+	type next = func(context.Context) (proto.Message, error)
+	recovering := func(ctx context.Context, next next) (reply proto.Message, err error) {
+		defer func() {
+			if recover() != nil {
+				err = errPlanned
+			}
+		}()
+		return next(ctx)
+	}
+	interceptors := map[string]func(context.Context, next) (proto.Message, error){
+		"retry": func(ctx context.Context, next next) (proto.Message, error) {
+			if reply, err := recovering(ctx, next); err == nil {
+				return reply, nil
+			}
+			return recovering(ctx, next)
+		},
+		"fallback": func(ctx context.Context, next next) (proto.Message, error) {
+			_, _ = recovering(ctx, next)
+			return new(seamsv1.State), nil
+		},
+	}
+	failures := map[string]handler{"error": fail, "panic": func(context.Context, *cell) error { panic(errPlanned) }}
+
+	for name, interceptor := range interceptors {
+		for way, failure := range failures {
+			run(t, name+" after "+way, 1, func(w *world) {
+				runs := 0
+				failOnce := func(ctx context.Context, c *cell) error {
+					runs++
+					if runs == 1 {
+						return failure(ctx, c)
+					}
+					return nil
+				}
+				if err := w.try(w.ctx, "b", add(1), call("a", add(1)), failOnce); err == nil || runs != 1 {
+					w.t.Errorf("the handler has run %d times, and the call returns %v", runs, err)
+				}
+				w.want("a", 0, "")
+				w.want("b", 0, "")
+			}, cajun.WithInbound(around(interceptor)))
+		}
+	}
+}
