@@ -18,7 +18,7 @@ import (
 //	for account, err := range bankv1cajun.AccountsByOwner(node).Is("alice").All(ctx) {
 //
 // A Query is a value: its methods return a modified copy, so you can derive several queries from one. It has one lower and one upper bound,
-// and a later method replaces the bound of an earlier one. Is and Prefix set both.
+// and a later method replaces the bound of an earlier one. Is and Prefix set both, and no later bound passes the limits of the prefix.
 //
 // See docs/queries.md for what a query sees of concurrent changes.
 type Query[P, V any] struct {

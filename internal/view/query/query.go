@@ -40,6 +40,8 @@ type Query struct {
 	equal  []any // the values of the first fields
 	// low and high limit the encoded value of the index, or the key. They are empty without a limit.
 	low, high string
+	// floor and ceiling are the limits of the prefix, which no later bound passes. They are empty without one.
+	floor, ceiling string
 	// is contains the encoded value if there is only one, or the beginning of all.
 	is         string
 	descending bool
@@ -117,6 +119,7 @@ func (q Query) Prefix(beginning any) Query {
 		q.high = index.After(q.low)
 	}
 	q.is = q.low
+	q.floor, q.ceiling = q.low, q.high
 	return q
 }
 
@@ -126,6 +129,7 @@ func (q Query) From(value any, inclusive bool) Query {
 	if !inclusive {
 		q.low += "\x00"
 	}
+	q.low = max(q.low, q.floor)
 	return q
 }
 
@@ -134,6 +138,9 @@ func (q Query) To(value any, inclusive bool) Query {
 	q.is, q.high = "", q.encode(value)
 	if inclusive || q.high == "" { // no key is empty
 		q.high += "\x00"
+	}
+	if q.ceiling != "" {
+		q.high = min(q.high, q.ceiling)
 	}
 	return q
 }

@@ -64,7 +64,11 @@ func TestByKey(t *testing.T) {
 		}{
 			{byKey.Prefix("a-29"), want[290:300]},
 			{byKey.Prefix("a-29").After("a-297"), want[298:300]},
-			{byKey.Prefix("a-29").After("a-1"), want[100:300]}, // After replaces the lower bound
+			{byKey.Prefix("a-29").After("a-1"), want[290:300]}, // no bound leaves the prefix
+			{byKey.Prefix("a-29").After(""), want[290:300]},
+			{byKey.Prefix("a-28").UpTo("b"), want[280:290]},
+			{byKey.Prefix("a-28").After("b"), nil},
+			{byKey.Prefix("a-28").Before("a"), nil},
 			{byKey.Prefix("é"), want[301:]},
 			{byKey.Prefix("\U0010ffff"), nil},
 			{byKey.After("a-299"), want[300:]},

@@ -90,8 +90,8 @@ type Keys struct {
 // List returns the keys of the stored actors of a kind, in order.
 func List(ctx context.Context, from dispatch.Caller, kind *rpc.Kind, keys Keys) iter.Seq2[string, error] {
 	q := ByKey(from, kind).Prefix(keys.Prefix)
-	if after := q.From(keys.After, false); (keys.After != "" && after.low > q.low) || after.fail != nil {
-		q = after
+	if keys.After != "" {
+		q = q.From(keys.After, false)
 	}
 	return q.All(ctx)
 }
