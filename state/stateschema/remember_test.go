@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // memory is a state store with the schemas of the kind k.
@@ -115,7 +116,10 @@ func TestForget(t *testing.T) {
 
 // TestManyKinds stores more schemas than fit into one commit.
 func TestManyKinds(t *testing.T) {
-	m := small{newMemory(t)}
+	store := statetest.Wrap(newMemory(t).store, statetest.Hooks{Limits: func(l state.Limits) state.Limits {
+		l.Commits = 3
+		return l
+	}})
 	kinds := make(map[string]protoreflect.MessageDescriptor)
 	for i := range 20 {
 		kinds[fmt.Sprint("k", i)] = compile(t, "message State { int32 f = 1; }")
@@ -123,23 +127,14 @@ func TestManyKinds(t *testing.T) {
 	var all sync.WaitGroup
 	for range 4 {
 		all.Go(func() {
-			if err := Remember(t.Context(), m.store, kinds, ""); err != nil {
+			if err := Remember(t.Context(), store, kinds, ""); err != nil {
 				t.Error(err)
 			}
 		})
 	}
 	all.Wait()
-	known, err := Load(t.Context(), m.store, []string{"k0", "k19"})
+	known, err := Load(t.Context(), store, []string{"k0", "k19"})
 	if err != nil || len(known["k0"].Schemas) != 1 || len(known["k19"].Schemas) != 1 {
 		t.Errorf("the stored schemas are %v, %v", known, err)
 	}
-}
-
-// small is a store that accepts three commits at once.
-type small struct{ memory }
-
-func (s small) Limits() state.Limits {
-	l := s.memory.store.Limits()
-	l.Commits = 3
-	return l
 }

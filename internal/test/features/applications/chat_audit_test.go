@@ -12,6 +12,7 @@ import (
 	roomv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/room/v1"
 	"github.com/cajun-go/cajun/internal/test/features/applications/gen/room/v1/roomv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -20,7 +21,7 @@ import (
 func TestChat(t *testing.T) {
 	const users, posts, keep = 6, 150, 700
 	bubble.Test(t, func(t *testing.T) {
-		ctx := t.Context()
+		ctx := neutral.Context(t)
 		store := memstate.New()
 		c := start(t, slowed(t, store), hostChat())
 		room := roomv1cajun.NewRoomPid(c.Client(), "go")
@@ -70,7 +71,7 @@ func TestChat(t *testing.T) {
 func watch(t *testing.T, room roomv1cajun.RoomPid, end int64) {
 	random := seed.For(t)
 	for last := int64(0); last < end && !t.Failed(); {
-		messages, err := room.Watch(t.Context(), &roomv1.WatchRequest{User: "0", After: last})
+		messages, err := room.Watch(neutral.Context(t), &roomv1.WatchRequest{User: "0", After: last})
 		if err != nil {
 			if connect.CodeOf(err) != connect.CodeUnavailable {
 				t.Errorf("the watcher is refused: %v", err)

@@ -64,7 +64,7 @@ func whileNodesDie(t *testing.T, c *cajuntest.Cluster, owner func() int, clients
 		})
 	}
 	for range due {
-		sleep.For(t.Context(), random.Below(3*time.Millisecond)) // The kill hits a call at any stage.
+		sleep.For(neutral.Context(t), random.Below(3*time.Millisecond)) // The kill hits a call at any stage.
 		node := max(0, owner())
 		c.Kill(node)
 		c.Restart(node)

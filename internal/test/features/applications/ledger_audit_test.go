@@ -14,6 +14,7 @@ import (
 	ledgerv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1"
 	"github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1/ledgerv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -23,7 +24,7 @@ func second(n int) *timestamppb.Timestamp { return &timestamppb.Timestamp{Second
 func TestLedger(t *testing.T) {
 	const pairs, rounds = 3, 50
 	bubble.Test(t, func(t *testing.T) {
-		ctx := t.Context()
+		ctx := neutral.Context(t)
 		store := memstate.New()
 		c := start(t, slowed(t, store), hostLedger())
 		alice := ledgerv1cajun.NewAccountPid(c.Client(), "alice")
@@ -68,7 +69,7 @@ func auditAccount(t *testing.T, account ledgerv1cajun.AccountPid, want map[strin
 	t.Helper()
 	var entries []*ledgerv1.Entry
 	for page, more := "", true; more; more = page != "" {
-		s := must(account.Statement(t.Context(), &ledgerv1.StatementRequest{From: second(0), Before: second(1000), Page: page}))
+		s := must(account.Statement(neutral.Context(t), &ledgerv1.StatementRequest{From: second(0), Before: second(1000), Page: page}))
 		entries = append(entries, s.Entries...)
 		page = s.NextPage
 	}

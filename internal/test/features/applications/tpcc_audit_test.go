@@ -14,6 +14,7 @@ import (
 	tpccv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/tpcc/v1"
 	"github.com/cajun-go/cajun/internal/test/features/applications/gen/tpcc/v1/tpccv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -50,7 +51,7 @@ func sell(t *testing.T, c *cajuntest.Cluster, client *cajun.Node, rounds int) *s
 	for item := range int32(items) {
 		fill.Stock = append(fill.Stock, &tpccv1.Stock{Item: item, Quantity: stocked, Price: int64(item)})
 	}
-	must(warehouse.Fill(t.Context(), fill))
+	must(warehouse.Fill(neutral.Context(t), fill))
 	for i := range s.orders {
 		s.orders[i] = map[int64]*tpccv1.Order{}
 	}
@@ -61,7 +62,7 @@ func sell(t *testing.T, c *cajuntest.Cluster, client *cajun.Node, rounds int) *s
 		s.order(t, d, i)
 		if s.random.IntN(2) == 0 {
 			s.deliver(t, d, i)
-		} else if low := must(d.StockLevel(t.Context(), &tpccv1.StockLevelRequest{Below: 10})); low.Items != 0 {
+		} else if low := must(d.StockLevel(neutral.Context(t), &tpccv1.StockLevelRequest{Below: 10})); low.Items != 0 {
 			t.Errorf("%d items are low", low.Items)
 		}
 	})
@@ -77,7 +78,7 @@ func (s *sales) order(t *testing.T, d tpccv1cajun.DistrictPid, district int) {
 		line := &tpccv1.Line{Item: s.random.Int32N(items + 2), Quantity: 1 + s.random.Int32N(9)}
 		req.Lines, cents, isValid = append(req.Lines, line), cents+int64(line.Item*line.Quantity), isValid && line.Item < items
 	}
-	order, err := d.NewOrder(t.Context(), req)
+	order, err := d.NewOrder(neutral.Context(t), req)
 	if !isValid && connect.CodeOf(err) == connect.CodeNotFound {
 		return
 	}
@@ -85,7 +86,7 @@ func (s *sales) order(t *testing.T, d tpccv1cajun.DistrictPid, district int) {
 		t.Errorf("%v returns %v, %v", req, order, err)
 		return
 	}
-	status := must(d.OrderStatus(t.Context(), &tpccv1.OrderStatusRequest{Customer: req.Customer}))
+	status := must(d.OrderStatus(neutral.Context(t), &tpccv1.OrderStatusRequest{Customer: req.Customer}))
 	if status.Order.GetId() < order.Id || (status.Order.Id == order.Id && len(status.Lines) != len(req.Lines)) {
 		t.Errorf("the status after order %d is %v", order.Id, status)
 	}
@@ -102,7 +103,7 @@ func (s *sales) order(t *testing.T, d tpccv1cajun.DistrictPid, district int) {
 
 // deliver delivers an order, and reports whether one was waiting.
 func (s *sales) deliver(t *testing.T, d tpccv1cajun.DistrictPid, district int) bool {
-	order := must(d.Deliver(t.Context(), &tpccv1.DeliverRequest{Carrier: 1}))
+	order := must(d.Deliver(neutral.Context(t), &tpccv1.DeliverRequest{Carrier: 1}))
 	if order.Id == 0 {
 		return false
 	}
@@ -139,7 +140,7 @@ func TestTPCC(t *testing.T) {
 		for item, taken := range s.taken {
 			isBelow := func(n int32) bool {
 				req := &tpccv1.CountLowRequest{Items: []int32{int32(item)}, Below: n}
-				return must(tpccv1cajun.NewWarehousePid(client, "w").CountLow(t.Context(), req)).Items == 1
+				return must(tpccv1cajun.NewWarehousePid(client, "w").CountLow(neutral.Context(t), req)).Items == 1
 			}
 			if left := stocked - taken; isBelow(left) || !isBelow(left+1) {
 				t.Errorf("the stock of item %d is not %d", item, left)
@@ -152,7 +153,7 @@ func TestTPCC(t *testing.T) {
 func TestTPCCInSQL(t *testing.T) {
 	thorough.Only(t, "it starts a PostgreSQL")
 	server := pgtest.New(t, "fsync = off\n")
-	store, err := pgstate.Open(t.Context(), server.Conn)
+	store, err := pgstate.Open(neutral.Context(t), server.Conn)
 	if err != nil {
 		t.Fatal(err)
 	}

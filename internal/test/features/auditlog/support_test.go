@@ -40,10 +40,12 @@ type bank struct {
 	ann context.Context
 }
 
+func (b *bank) Context() context.Context { return neutral.Context(b.T) }
+
 // inBank runs a test in fake time.
 func inBank(t *testing.T, nodes int, test func(*bank)) {
 	bubble.Test(t, func(t *testing.T) {
-		b := &bank{T: t, Program: new(auditlog.Program), store: memstate.New(), ann: cajun.WithPrincipal(t.Context(), "ann")}
+		b := &bank{T: t, Program: new(auditlog.Program), store: memstate.New(), ann: cajun.WithPrincipal(neutral.Context(t), "ann")}
 		b.Cluster = neutral.Start(t, nodes, append(b.Host(), cajun.WithState(b.store), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
 		b.client = b.Client()
 		test(b)

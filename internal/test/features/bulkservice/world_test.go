@@ -41,7 +41,7 @@ type world struct {
 
 func inWorld(t *testing.T, test func(w *world), opts ...cajun.Option) {
 	bubble.Test(t, func(t *testing.T) {
-		w := &world{T: t, ctx: cajun.WithPrincipal(t.Context(), "operator:olga"), invoices: new(homeadmin.Program), accounts: new(auditlog.Program)}
+		w := &world{T: t, ctx: cajun.WithPrincipal(neutral.Context(t), "operator:olga"), invoices: new(homeadmin.Program), accounts: new(auditlog.Program)}
 		w.Cluster = neutral.Start(t, 2, append(w.accounts.Host(), w.invoices.Host(), approval.Host(), cajun.Options(opts...))...)
 		w.api = serviceOf(w.Node(0))
 		test(w)

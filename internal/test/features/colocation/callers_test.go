@@ -37,7 +37,7 @@ import (
 // post returns the body of the response, without white space.
 func post(t *testing.T, url, body string) string {
 	t.Helper()
-	request, err := http.NewRequestWithContext(t.Context(), http.MethodPost, url, strings.NewReader(body))
+	request, err := http.NewRequestWithContext(neutral.Context(t), http.MethodPost, url, strings.NewReader(body))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -64,7 +64,7 @@ func TestCallersWithoutTheOption(t *testing.T) {
 	c.Add(Host())
 	edge := c.Node(c.Add(gateway.With(web, mcp.Serve(mcp.SingleUser())), console.With(admin)))
 	older := cajun.NewPid(edge, olderDesk, "acme/1")
-	if _, err := olderAdd.Call(t.Context(), older, one()); err != nil {
+	if _, err := olderAdd.Call(neutral.Context(t), older, one()); err != nil {
 		t.Fatal(err)
 	}
 	const actor = `{"kind": "office.v1.Desk", "key": "acme/1"`
@@ -101,7 +101,7 @@ func TestApprovalsWithSeveralDatabases(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := neutral.Start(t, 1, Host(), approval.Host(), cajuntest.WithDatabasePerHome(),
 			cajun.WithState(spread.New(memstate.New(), memstate.New(), memstate.New())))
-		ctx := t.Context()
+		ctx := neutral.Context(t)
 		node := c.Node(0)
 		kind, err := node.Runtime().Kind(ctx, officev1cajun.DeskKind)
 		if err != nil {
@@ -155,7 +155,7 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 		network := memlink.NewNetwork()
 		defer meta.Close()
 		start := func(option cajun.Option) *cajun.Node {
-			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithTransport(network.Transport()),
+			node, err := cajun.Start(neutral.Context(t), cajun.WithMetadata(meta), cajun.WithTransport(network.Transport()),
 				cajun.WithLogger(slog.New(slog.DiscardHandler)), option)
 			if err != nil {
 				t.Fatal(err)
@@ -179,7 +179,7 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 		defer deaf.Close()
 		kind, add := method("")
 		call := func(client *cajun.Node) error {
-			_, err := add.Call(t.Context(), cajun.NewPid(client, kind, "acme/1"), one())
+			_, err := add.Call(neutral.Context(t), cajun.NewPid(client, kind, "acme/1"), one())
 			return err
 		}
 		space, err := metadata.NewSpace(cajun.DefaultCluster)
@@ -189,7 +189,7 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 		isDeaf.Store(true)
 		first.Close()
 		if err == nil {
-			_, err = meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Delete(space.Kind(kind.Name))}})
+			_, err = meta.Commit(neutral.Context(t), metadata.Txn{Then: []metadata.Op{metadata.Delete(space.Kind(kind.Name))}})
 		}
 		if err != nil {
 			t.Fatal(err)

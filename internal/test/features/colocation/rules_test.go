@@ -45,7 +45,7 @@ type getter interface {
 func wantCount(t *testing.T, want int64, pids ...getter) {
 	t.Helper()
 	for _, pid := range pids {
-		if got, err := pid.Get(t.Context(), new(emptypb.Empty)); err != nil || got.GetN() != want {
+		if got, err := pid.Get(neutral.Context(t), new(emptypb.Empty)); err != nil || got.GetN() != want {
 			t.Errorf("%T %s has %d, %v; want %d", pid, pid.Key(), got.GetN(), err, want)
 		}
 	}
@@ -68,8 +68,8 @@ func TestHomeOfKey(t *testing.T) {
 			desk := officev1cajun.NewDeskPid(c.Client(), key)
 			office := officev1cajun.NewOfficePid(c.Client(), home)
 			board := officev1cajun.NewBoardPid(c.Client(), "/"+key)
-			_, err := desk.Add(t.Context(), one())
-			if _, other := board.Add(t.Context(), one()); errors.Join(err, other) != nil {
+			_, err := desk.Add(neutral.Context(t), one())
+			if _, other := board.Add(neutral.Context(t), one()); errors.Join(err, other) != nil {
 				t.Fatal(err, other)
 			}
 			wantCount(t, 1, desk, office)
@@ -86,7 +86,7 @@ func TestHomeOfKey(t *testing.T) {
 func TestEmptyHome(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := neutral.Start(t, 1, Host())
-		ctx := t.Context()
+		ctx := neutral.Context(t)
 		desk := officev1cajun.NewDeskPid(c.Client(), "/1")
 		_, called := desk.Add(ctx, one())
 		_, older := olderAdd.Call(ctx, cajun.NewPid(c.Client(), olderDesk, "/"), one())
@@ -137,7 +137,7 @@ func TestRefusedHosts(t *testing.T) {
 				defer meta.Close()
 				defer empty.Close()
 				run := func(meta *memmeta.Store, opts ...cajun.Option) error {
-					node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
+					node, err := cajun.Start(neutral.Context(t), cajun.WithMetadata(meta), cajun.WithState(records),
 						cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...))
 					if err == nil {
 						err = node.Close()
@@ -148,7 +148,7 @@ func TestRefusedHosts(t *testing.T) {
 					hostKind(cajun.Kind{Name: "t.Price", Shards: 8})); err != nil {
 					t.Fatal(err)
 				}
-				id, err := records.Cluster(t.Context())
+				id, err := records.Cluster(neutral.Context(t))
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -165,12 +165,12 @@ func TestRefusedHosts(t *testing.T) {
 // storedActors returns the offices and desks of a database.
 func storedActors(t *testing.T, database state.Store) (all []state.Actor) {
 	t.Helper()
-	fences, err := database.Fences(t.Context(), state.Shard{}, 1000)
+	fences, err := database.Fences(neutral.Context(t), state.Shard{}, 1000)
 	for _, f := range fences {
 		if f.Shard.Kind != officev1cajun.DeskKind && f.Shard.Kind != officev1cajun.OfficeKind {
 			continue
 		}
-		page, failed := database.Scan(t.Context(), f.Shard, "", 1000)
+		page, failed := database.Scan(neutral.Context(t), f.Shard, "", 1000)
 		for _, a := range page {
 			all = append(all, state.Actor{Shard: f.Shard, Key: a.Key})
 		}
@@ -190,7 +190,7 @@ func TestHomeIsInOneDatabase(t *testing.T) {
 		databases := []state.Store{memstate.New(), memstate.New(), memstate.New()}
 		c := neutral.Start(t, 3, Host(), cajun.WithState(spread.New(databases...)))
 		for i := range homes * desks {
-			ctx := t.Context()
+			ctx := neutral.Context(t)
 			desk := officev1cajun.NewDeskPid(c.Client(), fmt.Sprintf("t%d/%d", i%homes, i))
 			add := func(ctx context.Context) error { _, err := desk.Add(ctx, one()); return err }
 			_, older := olderAdd.Call(ctx, cajun.NewPid(c.Node(i%3), olderDesk, desk.Key()), one())
@@ -263,7 +263,7 @@ func TestTransactionOfTwoHomes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				c := neutral.Start(t, 2, Host(), test.stores())
-				ctx := t.Context()
+				ctx := neutral.Context(t)
 				desk := officev1cajun.NewDeskPid(c.Client(), "acme/1")
 				other := officev1cajun.NewDeskPid(c.Client(), test.other+"/2")
 				with := func(add func(context.Context, *officev1.AddRequest) (*officev1.Count, error)) error {
@@ -334,11 +334,11 @@ func TestTimersOfOneHome(t *testing.T) {
 				send := func(ctx context.Context, r *officev1.AddRequest) error {
 					return remind.Send(ctx, cajun.NewPid(c.Node(0), kind, fmt.Sprint("acme/", i)), r)
 				}
-				if err := cajun.Schedule(t.Context(), send, one(), cajun.Timer{Name: "t", At: midnight}); err != nil {
+				if err := cajun.Schedule(neutral.Context(t), send, one(), cajun.Timer{Name: "t", At: midnight}); err != nil {
 					t.Fatal(err)
 				}
 			}
-			held, release := context.WithTimeout(t.Context(), midnight.Sub(c.Now())+1500*time.Millisecond)
+			held, release := context.WithTimeout(neutral.Context(t), midnight.Sub(c.Now())+1500*time.Millisecond)
 			defer release()
 			store.until.Store(&held)
 			for i, ms := range []time.Duration{500, 1250, 1600} {
@@ -361,11 +361,11 @@ func TestTimersOfLockedActors(t *testing.T) {
 		}
 		for i := range agenda.MaxWorking + 1 {
 			after := 100 * time.Millisecond * time.Duration(1+i/agenda.MaxWorking)
-			if err := cajun.Schedule(t.Context(), office(i).Tell, one(), cajun.Timer{Name: "t", After: after}); err != nil {
+			if err := cajun.Schedule(neutral.Context(t), office(i).Tell, one(), cajun.Timer{Name: "t", After: after}); err != nil {
 				t.Fatal(err)
 			}
 		}
-		err := cajun.Atomically(t.Context(), c.Client(), func(ctx context.Context) error {
+		err := cajun.Atomically(neutral.Context(t), c.Client(), func(ctx context.Context) error {
 			for i := range agenda.MaxWorking {
 				if _, err := office(i).Add(ctx, one()); err != nil {
 					return err
@@ -378,7 +378,7 @@ func TestTimersOfLockedActors(t *testing.T) {
 			t.Fatal(err)
 		}
 		time.Sleep(100 * time.Millisecond)
-		if n, err := officev1cajun.OfficesByN(c.Node(0)).Count(t.Context()); err != nil || n != agenda.MaxWorking+1 {
+		if n, err := officev1cajun.OfficesByN(c.Node(0)).Count(neutral.Context(t)); err != nil || n != agenda.MaxWorking+1 {
 			t.Errorf("%d offices have counted something, %v", n, err)
 		}
 	})
@@ -392,7 +392,7 @@ func TestUniqueWithDatabasePerHome(t *testing.T) {
 		type guest struct {
 			staffv1cajun.UnimplementedGuest
 		}
-		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(memstate.New()), cajuntest.WithDatabasePerHome(),
+		node, err := cajun.Start(neutral.Context(t), cajun.WithMetadata(meta), cajun.WithState(memstate.New()), cajuntest.WithDatabasePerHome(),
 			cajun.WithTransport(memlink.NewNetwork().Transport()),
 			staffv1cajun.HostGuest(func(*cajun.Self, *staffv1.Person) (guest, error) { return guest{}, nil }))
 		if err == nil {

@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/placement"
@@ -52,14 +53,14 @@ func TestSelections(t *testing.T) {
 		kind := boxesv1cajun.BoxKind
 		for of, want := range map[*adminv1.Selection]int{home("acme"): 4, {Kinds: []string{kind}}: len(keys), {Kinds: []string{kind, kind}}: len(keys),
 			{Kinds: []string{kind}, Key: "acme/1"}: 1} {
-			file := must(tryExport(t.Context(), w.store, of, export.Options{}))
+			file := must(tryExport(neutral.Context(t), w.store, of, export.Options{}))
 			if _, summary, err := read(file, exportfile.Options{}); err != nil || summary.MayLack || strings.Count(file, `{"type":"actor"`) != want {
 				t.Errorf("%v: %v, %v, want %d actors in\n%s", of, err, summary, want, file)
 			}
 			var listed []state.Actor
 			for after, more := (state.Actor{}), true; more; {
 				more = false
-				for a, err := range export.Stored(t.Context(), w.store, of, after) {
+				for a, err := range export.Stored(neutral.Context(t), w.store, of, after) {
 					w.check(err)
 					listed = append(listed, a.ID)
 					after = a.ID
@@ -74,7 +75,7 @@ func TestSelections(t *testing.T) {
 		for of, want := range map[*adminv1.Selection]error{home("nobody"): export.ErrEmpty, {Kinds: []string{kind}, Key: "acme/deleted"}: export.ErrEmpty,
 			home("acme/1"): export.ErrSelection, {Kinds: []string{"Box"}}: export.ErrSelection, {Option: "team", Name: "a"}: export.ErrSelection, nil: export.ErrSelection,
 			{Kinds: []string{kind, "Box"}}: export.ErrSelection, {Kinds: []string{kind, kind}, Key: "acme/1"}: export.ErrSelection} {
-			if file, err := tryExport(t.Context(), w.store, of, export.Options{}); !errors.Is(err, want) || file != "" {
+			if file, err := tryExport(neutral.Context(t), w.store, of, export.Options{}); !errors.Is(err, want) || file != "" {
 				t.Errorf("%v: the error is %v, and the file %q", of, err, file)
 			}
 		}
@@ -92,8 +93,8 @@ func TestHiddenValuesAppearNowhere(t *testing.T) {
 				b.state.Secret = &boxesv1.Secret{Pin: secret}
 				return errors.Join(b.Notes.Put(ctx, &boxesv1.Item{Name: secret}), cajun.SendAll(ctx, boxesv1cajun.BoxPid.Tell, order, b.Notes))
 			})
-			must(w.box("acme/1").Run(cajun.WithIdempotencyKey(t.Context(), "with a secret"), order))
-			file := must(tryExport(t.Context(), w.store, home("acme"), export.Options{}))
+			must(w.box("acme/1").Run(cajun.WithIdempotencyKey(neutral.Context(t), "with a secret"), order))
+			file := must(tryExport(neutral.Context(t), w.store, home("acme"), export.Options{}))
 			forms := []string{secret}
 			for i := range 3 { // each third byte has its own base64
 				forms = append(forms, base64.StdEncoding.EncodeToString([]byte(secret[i:i+3])))
@@ -126,10 +127,10 @@ func TestQueueWithoutHiddenElements(t *testing.T) {
 			if i%10 != 0 {
 				order.Secret = &boxesv1.Secret{Pin: secret}
 			}
-			w.check(w.box("acme/1").Work(t.Context(), order))
+			w.check(w.box("acme/1").Work(neutral.Context(t), order))
 		}
 		target := newWorld(t, w.program, memstate.New())
-		keys, _ := target.load(must(tryExport(t.Context(), w.store, home("acme"), export.Options{})), nil)
+		keys, _ := target.load(must(tryExport(neutral.Context(t), w.store, home("acme"), export.Options{})), nil)
 		target.release(keys)
 		for range 10 {
 			target.Advance(25 * time.Hour)
@@ -147,14 +148,14 @@ func TestHiddenByTheStoredSchemas(t *testing.T) {
 		w.run("acme/1", func(_ context.Context, b *box) error { b.state.Partner = secret; return nil })
 		later := stateschema.Describe(new(boxesv1.BoxState).ProtoReflect().Descriptor())
 		later.Messages[0].Fields[2].Name, later.Messages[0].Fields[2].IsHidden = "spouse", true
-		w.check(stateschema.RememberSchemas(t.Context(), w.store, map[string]*statev1.StateSchema{boxesv1cajun.BoxKind: later}, ""))
-		if file := must(tryExport(t.Context(), w.store, home("acme"), export.Options{})); strings.Contains(file, secret) || !strings.Contains(file, "values in the history") {
+		w.check(stateschema.RememberSchemas(neutral.Context(t), w.store, map[string]*statev1.StateSchema{boxesv1cajun.BoxKind: later}, ""))
+		if file := must(tryExport(neutral.Context(t), w.store, home("acme"), export.Options{})); strings.Contains(file, secret) || !strings.Contains(file, "values in the history") {
 			t.Errorf("the history has a hidden field under its earlier name:\n%s", file)
 		}
 
 		// Release v0.4.0 stores no service, and does not tell what is hidden.
-		w.check(stateschema.Erase(t.Context(), w.store, must(declared.LoadServices(t.Context(), w.store, []string{boxesv1cajun.BoxKind}))))
-		_, err := tryExport(t.Context(), w.store, home("acme"), export.Options{})
+		w.check(stateschema.Erase(neutral.Context(t), w.store, must(declared.LoadServices(neutral.Context(t), w.store, []string{boxesv1cajun.BoxKind}))))
+		_, err := tryExport(neutral.Context(t), w.store, home("acme"), export.Options{})
 		wantError(t, err, "--hidden")
 		if !errors.Is(err, export.ErrRefused) || !strings.Contains(w.export(), `"spouse":"`+secret) {
 			t.Errorf("the error is %v, and the export with hidden fields is\n%s", err, w.export())
@@ -260,7 +261,7 @@ func TestActorIsOfOneMoment(t *testing.T) {
 					grow(1)
 				}
 			}}
-			file, err := tryExport(t.Context(), s.wrap(w.store), home("acme"), export.Options{WithHidden: true})
+			file, err := tryExport(neutral.Context(t), s.wrap(w.store), home("acme"), export.Options{WithHidden: true})
 			if c.fails {
 				wantError(t, err, "stop the calls of the actor")
 				return
@@ -295,7 +296,7 @@ func TestDamageAndUnpackingEndTheExport(t *testing.T) {
 			w.run("acme/1", func(ctx context.Context, b *box) error { return b.Log.Append(ctx, new(boxesv1.Item)) })
 			edit(t, w.store, id("acme/1"), change)
 			for _, o := range []export.Options{{}, {WithHidden: true, AtOneMoment: true}} {
-				file, err := tryExport(t.Context(), w.store, home("acme"), o)
+				file, err := tryExport(neutral.Context(t), w.store, home("acme"), o)
 				wantError(t, err, want)
 				if strings.Contains(file, `{"type":"end"`) {
 					t.Errorf("%s: the file has an end mark", want)
@@ -334,8 +335,8 @@ func TestAs(t *testing.T) {
 			b.state.IsOpen = true
 			return nil
 		})
-		w.check(errors.Join(w.box("acme/1").Flow(t.Context(), answered), w.box("acme/3").Flow(t.Context(), waiting),
-			cajun.Schedule(t.Context(), w.box("acme/1").Tell, timer, cajun.Timer{Name: "t", After: time.Hour})))
+		w.check(errors.Join(w.box("acme/1").Flow(neutral.Context(t), answered), w.box("acme/3").Flow(neutral.Context(t), waiting),
+			cajun.Schedule(neutral.Context(t), w.box("acme/1").Tell, timer, cajun.Timer{Name: "t", After: time.Hour})))
 		w.run("acme/3", open)
 		w.hold("acme/2")
 		all := w.order(add(10_000))
@@ -357,11 +358,11 @@ func TestAs(t *testing.T) {
 		if got := target.run("copy/1", add(0)) + target.run("copy/3", add(0)); got != 11111 {
 			t.Errorf("the copy has the count %d", got)
 		}
-		if file, err := tryExport(t.Context(), target.store, home("acme"), export.Options{}); !errors.Is(err, export.ErrEmpty) {
+		if file, err := tryExport(neutral.Context(t), target.store, home("acme"), export.Options{}); !errors.Is(err, export.ErrEmpty) {
 			t.Errorf("work of the copy has reached the old keys: %v\n%s", err, file)
 		}
 
-		one := must(tryExport(t.Context(), w.store, &adminv1.Selection{Kinds: []string{boxesv1cajun.BoxKind}, Key: "acme/1"}, export.Options{WithHidden: true}))
+		one := must(tryExport(neutral.Context(t), w.store, &adminv1.Selection{Kinds: []string{boxesv1cajun.BoxKind}, Key: "acme/1"}, export.Options{WithHidden: true}))
 		items, _, err := read(one, exportfile.Options{As: &adminv1.Selection{Kinds: []string{boxesv1cajun.BoxKind}, Key: "other/7"}})
 		i := slices.IndexFunc(items, func(item exportfile.Item) bool { return item.Sort == exportfile.Timer })
 		if err != nil || items[i].Key != "other/7" || strings.Contains(string(items[i].Row.GetValue()), "acme/1") {

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state/stateschema"
 )
 
@@ -47,7 +48,7 @@ func TestHiddenAfterAnOlderNode(t *testing.T) {
 				}
 			})
 		}
-		if file := must(tryExport(t.Context(), w.store, home("acme"), export.Options{})); strings.Contains(file, secret) {
+		if file := must(tryExport(neutral.Context(t), w.store, home("acme"), export.Options{})); strings.Contains(file, secret) {
 			t.Errorf("the file has a hidden value:\n%s", file)
 		}
 	})
@@ -59,12 +60,12 @@ func TestHashesOfHiddenRequests(t *testing.T) {
 		w := inMemory(t)
 		order := w.order(add(1))
 		order.Secret = &boxesv1.Secret{Pin: "1234"}
-		must(w.box("acme/1").Run(cajun.WithIdempotencyKey(t.Context(), "a"), order))
-		ctx, cancel := context.WithTimeout(cajun.WithIdempotencyKey(t.Context(), "b"), time.Second)
+		must(w.box("acme/1").Run(cajun.WithIdempotencyKey(neutral.Context(t), "a"), order))
+		ctx, cancel := context.WithTimeout(cajun.WithIdempotencyKey(neutral.Context(t), "b"), time.Second)
 		defer cancel()
 		_, _ = w.box("acme/2").Child(ctx, order) // the process waits for longer
 		hashes := func(o export.Options) int {
-			return strings.Count(must(tryExport(t.Context(), w.store, home("acme"), o)), `"request_hash"`)
+			return strings.Count(must(tryExport(neutral.Context(t), w.store, home("acme"), o)), `"request_hash"`)
 		}
 		all := hashes(export.Options{WithHidden: true})
 		if got := hashes(export.Options{}); all < 2 || got > 0 {
@@ -84,7 +85,7 @@ func TestAsFindsKeysInPathsAndNumbers(t *testing.T) {
 			b.state.Partner, b.state.Count, b.state.ByName = "Box/42/2", 42, map[string]*boxesv1.Item{"Box/420/2": {Name: "42 Main Street"}}
 			return b.Notes.Put(ctx, &boxesv1.Item{Name: "42/" + secret})
 		})
-		file := must(tryExport(t.Context(), w.store, home("42"), export.Options{WithHidden: true}))
+		file := must(tryExport(neutral.Context(t), w.store, home("42"), export.Options{WithHidden: true}))
 		_, summary, err := read(file, exportfile.Options{As: home("43")})
 		wantNotes(t, summary.Unchanged, "BoxState.partner", "BoxState.count", "Item.name")
 		if all := fmt.Sprint(summary.Unchanged); err != nil || strings.Contains(all, secret) || strings.Contains(all, "by_name") || strings.Contains(all, "Main") {

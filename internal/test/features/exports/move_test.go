@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 func TestMoveNamesEachFieldWithTheOldHome(t *testing.T) {
@@ -29,13 +30,13 @@ func TestMoveNamesEachFieldWithTheOldHome(t *testing.T) {
 		order := w.order(add(1))
 		order.Text = "acme"
 		timer := cajun.Timer{Name: "bill:acme", After: time.Hour}
-		w.check(errors.Join(cajun.Schedule(t.Context(), w.box("acme/7").Tell, order, timer), w.box("acme/7").Flow(t.Context(), order)))
+		w.check(errors.Join(cajun.Schedule(neutral.Context(t), w.box("acme/7").Tell, order, timer), w.box("acme/7").Flow(neutral.Context(t), order)))
 		time.Sleep(time.Second)
 
 		actor := func(key string) *adminv1.Selection {
 			return &adminv1.Selection{Kinds: []string{boxesv1cajun.BoxKind}, Key: key}
 		}
-		file := must(tryExport(t.Context(), w.store, actor("acme/7"), export.Options{WithHidden: true}))
+		file := must(tryExport(neutral.Context(t), w.store, actor("acme/7"), export.Options{WithHidden: true}))
 		move := func(to string, o exportfile.Options) []exportfile.Note {
 			o.As = actor(to)
 			_, summary, err := readOwn(file, o)

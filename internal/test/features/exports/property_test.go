@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -45,9 +46,9 @@ func TestExportImportExport(t *testing.T) {
 func TestExportImportExportBetweenStores(t *testing.T) {
 	thorough.Slow(t, "it needs PostgreSQL and etcd")
 	postgres := func() state.Store {
-		return must(pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t))))
+		return must(pgstate.Open(neutral.Context(t), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t))))
 	}
-	server := must(embedetcd.Start(t.Context(), ""))
+	server := must(embedetcd.Start(neutral.Context(t), ""))
 	t.Cleanup(func() { server.Close() })
 	client := must(clientv3.New(server.Config()))
 	t.Cleanup(func() { client.Close() })
@@ -80,7 +81,7 @@ func roundTrip(t *testing.T, s uint64, stores ...state.Store) {
 			t.Fatalf("a whole file has the notes %q", p.Notes)
 		}
 		for _, atOneMoment := range []bool{false, true} {
-			file = must(tryExport(t.Context(), w.store, home("acme"), export.Options{WithHidden: true, AtOneMoment: atOneMoment}))
+			file = must(tryExport(neutral.Context(t), w.store, home("acme"), export.Options{WithHidden: true, AtOneMoment: atOneMoment}))
 			wantSameData(t, file, first)
 		}
 	}

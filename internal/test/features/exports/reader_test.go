@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -40,16 +41,16 @@ func smallFiles(t *testing.T) (file, old string) {
 		})
 		order := w.order(add(1))
 		order.Box = "acme/1"
-		w.check(errors.Join(w.box("acme/1").Flow(t.Context(), order), w.box("acme/1").Tell(t.Context(), w.order(fail)),
-			cajun.Schedule(t.Context(), w.box("acme/1").Tell, order, cajun.Timer{Name: "t", After: time.Hour})))
-		must(w.box("acme/1").Run(cajun.WithIdempotencyKey(t.Context(), "k"), w.order(add(0))))
+		w.check(errors.Join(w.box("acme/1").Flow(neutral.Context(t), order), w.box("acme/1").Tell(neutral.Context(t), w.order(fail)),
+			cajun.Schedule(neutral.Context(t), w.box("acme/1").Tell, order, cajun.Timer{Name: "t", After: time.Hour})))
+		must(w.box("acme/1").Run(cajun.WithIdempotencyKey(neutral.Context(t), "k"), w.order(add(0))))
 		time.Sleep(time.Second)
 		w.hold("acme/1")
-		w.check(w.box("acme/1").Work(t.Context(), order))
+		w.check(w.box("acme/1").Work(neutral.Context(t), order))
 		to := w.order(add(1))
 		w.run("acme/1", func(ctx context.Context, b *box) error { return b.pid("acme/2").Tell(ctx, to) })
 		var text strings.Builder
-		w.check(w.Client().Home("tenant", "acme").Export(t.Context(), &text))
+		w.check(w.Client().Home("tenant", "acme").Export(neutral.Context(t), &text))
 		file, old = w.export(), text.String()
 	})
 	return file, old

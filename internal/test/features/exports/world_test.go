@@ -121,6 +121,8 @@ type world struct {
 	store state.Store
 }
 
+func (w world) Context() context.Context { return neutral.Context(w.T) }
+
 func newWorld(t *testing.T, p *program, store state.Store) world {
 	spawn := func(self *cajun.Self, s *boxesv1.BoxState) (*box, error) {
 		return &box{boxesv1cajun.NewBoxCollections(self), self, s, p}, nil
@@ -266,11 +268,11 @@ func id(key string) state.Actor {
 func edit(t *testing.T, s state.Store, a state.Actor, change func(*state.Commit)) {
 	t.Helper()
 	c := state.Commit{Actor: a}
-	stored := must(state.Peek(t.Context(), s, a, &c.Fence))
+	stored := must(state.Peek(neutral.Context(t), s, a, &c.Fence))
 	c.Version = stored.Version
 	c.Record = stored.Record
 	change(&c)
-	if err := s.Commit(t.Context(), []state.Commit{c}); err != nil {
+	if err := s.Commit(neutral.Context(t), []state.Commit{c}); err != nil {
 		t.Fatal(err)
 	}
 }

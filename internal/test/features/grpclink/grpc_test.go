@@ -19,6 +19,7 @@ import (
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/connectlink"
@@ -39,7 +40,7 @@ func openNode(t *testing.T, opts ...connectlink.Option) *testNode {
 	t.Helper()
 	n := &testNode{requests: make(chan uint64, 10)}
 	var err error
-	if n.Endpoint, err = connectlink.New(opts...).Open(t.Context(), link.Config{Cluster: "c", Session: "node", Receiver: n}); err != nil {
+	if n.Endpoint, err = connectlink.New(opts...).Open(neutral.Context(t), link.Config{Cluster: "c", Session: "node", Receiver: n}); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() {
@@ -60,7 +61,7 @@ func (n *testNode) Receive(_ string, f link.Frame) {
 func (*testNode) PeerDown(string, error) {}
 
 func (n *testNode) send(t *testing.T, to link.Peer, id uint64) error {
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(neutral.Context(t), patience)
 	defer cancel()
 	return n.Send(ctx, to, link.Frame{Request: &link.Request{ID: id}})
 }
@@ -144,7 +145,7 @@ func TestGRPCClient(t *testing.T) {
 	}
 	defer conn.Close()
 	hello := &linkv1.Hello{Version: link.Version, Protocol: uint32(protocol.Own), Cluster: "c", From: "other", To: "node"}
-	receive, err := conn.NewStream(t.Context(), &grpc.StreamDesc{ServerStreams: true}, "/cajun.link.v1.LinkService/Receive")
+	receive, err := conn.NewStream(neutral.Context(t), &grpc.StreamDesc{ServerStreams: true}, "/cajun.link.v1.LinkService/Receive")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,7 +155,7 @@ func TestGRPCClient(t *testing.T) {
 		t.Fatal(err)
 	}
 	hello.Token = batch.GetHello().GetToken()
-	send, err := conn.NewStream(t.Context(), &grpc.StreamDesc{ClientStreams: true}, "/cajun.link.v1.LinkService/Send")
+	send, err := conn.NewStream(neutral.Context(t), &grpc.StreamDesc{ClientStreams: true}, "/cajun.link.v1.LinkService/Send")
 	if err != nil {
 		t.Fatal(err)
 	}

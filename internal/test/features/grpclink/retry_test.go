@@ -124,7 +124,7 @@ func TestRetryPolicyFollowsOutcome(t *testing.T) {
 		"maybe executed":    {key: "a", method: "Put", outcome: "MAYBE_EXECUTED", attempts: 1},
 	} {
 		c.attempts.Store(0)
-		trailers, err := c.call(t.Context(), tt.key, tt.method, &labv1.Script{Name: tt.script, Text: tt.text})
+		trailers, err := c.call(neutral.Context(t), tt.key, tt.method, &labv1.Script{Name: tt.script, Text: tt.text})
 		if got := c.attempts.Load(); got != tt.attempts || !slices.Equal(trailers["cajun-outcome"], []string{tt.outcome}) {
 			t.Errorf("%s: %d attempts, want %d with the outcome %s: %v, trailers %v", name, got, tt.attempts, tt.outcome, err, trailers)
 		}
@@ -148,7 +148,7 @@ func TestRetryPolicyGetsPushback(t *testing.T) {
 		return nil
 	}}, gateway.WithMaxRequests(1))
 
-	ctx, cancel := context.WithCancel(t.Context())
+	ctx, cancel := context.WithCancel(neutral.Context(t))
 	ended := make(chan struct{})
 	go func() {
 		defer close(ended)
@@ -165,7 +165,7 @@ func TestRetryPolicyGetsPushback(t *testing.T) {
 	}
 
 	c.attempts.Store(0)
-	trailers, err := c.call(t.Context(), "b", "Run", new(labv1.Script))
+	trailers, err := c.call(neutral.Context(t), "b", "Run", new(labv1.Script))
 	isRefused := status.Code(err) == codes.ResourceExhausted && slices.Equal(trailers["grpc-retry-pushback-ms"], []string{"1000"})
 	if got := c.attempts.Load(); got != 3 || !isRefused {
 		t.Errorf("%d attempts, want 3: %v, trailers %v", got, err, trailers)

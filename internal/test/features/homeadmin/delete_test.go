@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -46,7 +47,7 @@ func TestDeleteWaitsForMessages(t *testing.T) {
 			return tenantsv1cajun.NewInvoicePid(i.Self, "acme/b").Tell(ctx, w.program.Request(slowly(time.Second)))
 		})
 		var waited int64
-		if err := w.home("acme").WithProgress(func(p cajun.HomeProgress) { waited = max(waited, p.Messages) }).Delete(t.Context()); err != nil {
+		if err := w.home("acme").WithProgress(func(p cajun.HomeProgress) { waited = max(waited, p.Messages) }).Delete(neutral.Context(t)); err != nil {
 			t.Fatal(err)
 		}
 		delivered := sum(t, w.home("other")).GetStateBytes() > 0
@@ -81,16 +82,16 @@ func TestDeleteSearchesAgain(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
 		w.run(neighbour("a"), homeadmin.Add(1))
 		create := func() {
-			if _, err := w.invoice("acme").Run(t.Context(), w.program.Request(homeadmin.Add(1))); err != nil {
+			if _, err := w.invoice("acme").Run(neutral.Context(t), w.program.Request(homeadmin.Add(1))); err != nil {
 				t.Error(err)
 			}
 		}
 		store.f = sync.OnceFunc(create)
-		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
+		if err := w.home("acme").Delete(neutral.Context(t)); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
 			t.Errorf("the home still has an actor, error %v", err)
 		}
 		store.f = func() { visit(t, w.Client(), "acme/ann") }
-		if err := w.home("acme").Delete(t.Context()); connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stop them") {
+		if err := w.home("acme").Delete(neutral.Context(t)); connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "stop them") {
 			t.Errorf("the deletion of a home in use has the error %v", err)
 		}
 	})
@@ -103,14 +104,14 @@ func TestDeleteWhileCallsAreRefused(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
 		w.run("acme/1", homeadmin.Add(1))
 		call := func(f homeadmin.Function) func() {
-			return func() { _, _ = w.invoice("acme").Run(t.Context(), w.program.Request(f)) } // the deletion shows the effect
+			return func() { _, _ = w.invoice("acme").Run(neutral.Context(t), w.program.Request(f)) } // the deletion shows the effect
 		}
 		store.f = call(homeadmin.Add(1))
-		if err := w.home("acme").Delete(t.Context()); !strings.Contains(fmt.Sprint(err), "stop them") {
+		if err := w.home("acme").Delete(neutral.Context(t)); !strings.Contains(fmt.Sprint(err), "stop them") {
 			t.Errorf("with calls that store a state, the deletion has the error %v", err)
 		}
 		store.f = call(homeadmin.Fail)
-		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetStateBytes() != 0 {
+		if err := w.home("acme").Delete(neutral.Context(t)); err != nil || sum(t, w.home("acme")).GetStateBytes() != 0 {
 			t.Errorf("with refused calls, the home has %v, error %v", sum(t, w.home("acme")), err)
 		}
 	})
@@ -123,13 +124,13 @@ func TestDeleteContinues(t *testing.T) {
 		w := newWorld(t, 3)
 		add := w.program.Request(homeadmin.Add(1))
 		for i := range actors {
-			if _, err := w.invoice(fmt.Sprint("acme/", i)).Run(t.Context(), add); err != nil {
+			if _, err := w.invoice(fmt.Sprint("acme/", i)).Run(neutral.Context(t), add); err != nil {
 				t.Fatal(err)
 			}
 		}
 		var stuck sync.WaitGroup
 		defer stuck.Wait()
-		ctx, cancel := context.WithCancel(t.Context())
+		ctx, cancel := context.WithCancel(neutral.Context(t))
 		defer cancel()
 		// This caller gives up, too. Its retry after the kill could create the deleted actor again, which would then count twice.
 		stuck.Go(func() { _, _ = w.invoice("acme/0").Run(ctx, w.program.Request(slowly(9*time.Second))) })
@@ -142,7 +143,7 @@ func TestDeleteContinues(t *testing.T) {
 		stuck.Wait()
 		w.Kill(w.Owner(w.invoice("acme")))
 		var done cajun.HomeProgress
-		err = w.home("acme").WithProgress(func(p cajun.HomeProgress) { done = p }).Delete(t.Context())
+		err = w.home("acme").WithProgress(func(p cajun.HomeProgress) { done = p }).Delete(neutral.Context(t))
 		if got := sum(t, w.home("acme")); err != nil || got.GetActors() != 0 || done.Actors != int64(left) {
 			t.Errorf("%d of %d actors were deleted, and the home has %v, error %v", done.Actors, left, got, err)
 		}
@@ -155,7 +156,7 @@ func TestDeleteWhilePaused(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithPause())
 		w.run("acme/1", homeadmin.Add(1))
 		w.send("acme/1", "acme/2", homeadmin.Add(1))
-		err := w.home("acme").Delete(t.Context())
+		err := w.home("acme").Delete(neutral.Context(t))
 		if got := sum(t, w.home("acme")); err == nil || !strings.Contains(err.Error(), "cajun resume") || got.GetStateBytes() != 0 || got.GetMessages() != 1 {
 			t.Errorf("the home has %v, error %v", got, err)
 		}
@@ -171,16 +172,16 @@ func TestDeleteKeepsDebts(t *testing.T) {
 		w := newWorld(t, 2)
 		w.send("acme/sender", "other/1", homeadmin.Fail)
 		w.run("acme/2", homeadmin.Add(1))
-		err := w.home("acme").Delete(t.Context())
+		err := w.home("acme").Delete(neutral.Context(t))
 		if got := sum(t, w.home("acme")); !strings.Contains(fmt.Sprint(err), "acme/sender has dead letters") || got.GetActors() != 1 || got.GetDeadLetters() != 1 {
 			t.Fatalf("the home has %v, error %v", got, err)
 		}
-		for letter, err := range w.Node(0).DeadLetters(t.Context(), tenantsv1cajun.InvoiceKind) {
-			if err != nil || w.Node(0).Discard(t.Context(), letter) != nil {
+		for letter, err := range w.Node(0).DeadLetters(neutral.Context(t), tenantsv1cajun.InvoiceKind) {
+			if err != nil || w.Node(0).Discard(neutral.Context(t), letter) != nil {
 				t.Fatal("the dead letter cannot be discarded", err)
 			}
 		}
-		if err := w.home("acme").Delete(t.Context()); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
+		if err := w.home("acme").Delete(neutral.Context(t)); err != nil || sum(t, w.home("acme")).GetActors() != 0 {
 			t.Errorf("the home still has an actor, error %v", err)
 		}
 	})
@@ -197,7 +198,7 @@ func TestDeleteIsNoPartOfTransactions(t *testing.T) {
 		return nil
 	}
 	w.run("other/1", func(ctx context.Context, _ *homeadmin.Invoice) error { return try(ctx) })
-	if err := cajun.Atomically(t.Context(), w.Node(0), try); err != nil || sum(t, w.home("acme")).GetActors() != 1 {
+	if err := cajun.Atomically(neutral.Context(t), w.Node(0), try); err != nil || sum(t, w.home("acme")).GetActors() != 1 {
 		t.Errorf("the home is deleted, or there is the error %v", err)
 	}
 }

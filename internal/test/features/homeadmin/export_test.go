@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -41,7 +42,7 @@ func TestLargeExport(t *testing.T) {
 		failing := w.program.Request(homeadmin.Fail)
 		failing.Text = strings.Repeat("y", 4000)
 		for range dead {
-			if err := w.invoice("acme/c").Tell(t.Context(), failing); err != nil {
+			if err := w.invoice("acme/c").Tell(neutral.Context(t), failing); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -54,7 +55,7 @@ func TestLargeExport(t *testing.T) {
 
 		name := filepath.Join(t.TempDir(), "acme.jsonl")
 		pages := 0
-		ctx, cancel := context.WithCancel(t.Context())
+		ctx, cancel := context.WithCancel(neutral.Context(t))
 		defer cancel()
 		err := w.home("acme").WithProgress(func(cajun.HomeProgress) {
 			pages++
@@ -73,7 +74,7 @@ func TestLargeExport(t *testing.T) {
 		finish := func(what string) {
 			defer os.Remove(name)
 			var last cajun.HomeProgress
-			err := w.home("acme").WithProgress(func(p cajun.HomeProgress) { last = p }).ExportFile(t.Context(), name)
+			err := w.home("acme").WithProgress(func(p cajun.HomeProgress) { last = p }).ExportFile(neutral.Context(t), name)
 			if text, _ := os.ReadFile(name); err != nil || string(text) != whole || last != (cajun.HomeProgress{Actors: 3, Bytes: int64(len(whole))}) {
 				t.Errorf("%s, the file has %d of %d bytes, progress %v, error %v", what, len(text), len(whole), last, err)
 			}
@@ -92,7 +93,7 @@ func TestLargeExport(t *testing.T) {
 func TestExportKeepsOtherFiles(t *testing.T) {
 	w := newWorld(t, 1)
 	name := filepath.Join(t.TempDir(), "export")
-	if err := w.Client().Home("team", "acme").ExportFile(t.Context(), name); err == nil {
+	if err := w.Client().Home("team", "acme").ExportFile(neutral.Context(t), name); err == nil {
 		t.Error("a home without kinds was exported")
 	}
 	if files, _ := os.ReadDir(filepath.Dir(name)); len(files) > 0 {
@@ -103,7 +104,7 @@ func TestExportKeepsOtherFiles(t *testing.T) {
 	if err := os.WriteFile(name+".part", []byte(other), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	err := w.home("acme").ExportFile(t.Context(), name)
+	err := w.home("acme").ExportFile(neutral.Context(t), name)
 	if text, _ := os.ReadFile(name + ".part"); err == nil || string(text) != other {
 		t.Errorf("the part of another home is now %q, error %v", text, err)
 	}
@@ -116,14 +117,14 @@ func TestExportReplacesNothing(t *testing.T) {
 	w.run("acme/1", homeadmin.Add(1))
 	whole := w.export("acme")
 	err := w.home("acme").WithProgress(func(cajun.HomeProgress) {
-		if err := w.home("acme").ExportFile(t.Context(), name); runtime.GOOS != "windows" && !strings.Contains(fmt.Sprint(err), "another export") {
+		if err := w.home("acme").ExportFile(neutral.Context(t), name); runtime.GOOS != "windows" && !strings.Contains(fmt.Sprint(err), "another export") {
 			t.Errorf("a second export at the same time has the error %v", err)
 		}
-	}).ExportFile(t.Context(), name)
-	if err := errors.Join(err, w.home("acme").Delete(t.Context())); err != nil {
+	}).ExportFile(neutral.Context(t), name)
+	if err := errors.Join(err, w.home("acme").Delete(neutral.Context(t))); err != nil {
 		t.Fatal(err)
 	}
-	err = w.home("acme").ExportFile(t.Context(), name)
+	err = w.home("acme").ExportFile(neutral.Context(t), name)
 	if text, _ := os.ReadFile(name); !errors.Is(err, fs.ErrExist) || string(text) != whole {
 		t.Errorf("the file has %q, error %v", text, err)
 	}
@@ -148,7 +149,7 @@ func TestExportOfChangedHome(t *testing.T) {
 			w.run(key, remove)
 		}
 		w.run("acme/20", homeadmin.Add(1))
-		err := w.home("acme").ExportFile(t.Context(), name)
+		err := w.home("acme").ExportFile(neutral.Context(t), name)
 		if text, _ := os.ReadFile(name); err != nil || !slices.Equal(outline(t, string(text)), outline(t, w.export("acme"))) {
 			t.Errorf("without %v, the file has %v, error %v", deleted, outline(t, string(text)), err)
 		}
@@ -161,10 +162,10 @@ func TestExportOfDeletedHome(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "export")
 	w.run("acme/1", homeadmin.Add(1))
 	lines := w.export("acme")
-	if err := errors.Join(os.WriteFile(name+".part", []byte(lines), 0o600), w.home("acme").Delete(t.Context())); err != nil {
+	if err := errors.Join(os.WriteFile(name+".part", []byte(lines), 0o600), w.home("acme").Delete(neutral.Context(t))); err != nil {
 		t.Fatal(err)
 	}
-	err := w.home("acme").ExportFile(t.Context(), name)
+	err := w.home("acme").ExportFile(neutral.Context(t), name)
 	if text, _ := os.ReadFile(name + ".part"); err == nil || string(text) != lines {
 		t.Errorf("the part has %q, error %v", text, err)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -42,8 +43,8 @@ func TestOperatorsSeeNoHiddenField(t *testing.T) {
 		w.program.Fill(t, w.invoice(key))
 		node := w.Node(0).Runtime()
 		for view, got := range map[string]string{
-			"actor":   fmt.Sprint(node.Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: kind, Key: key})),
-			"history": fmt.Sprint(node.Collections().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: kind, Key: key})),
+			"actor":   fmt.Sprint(node.Admin().GetActor(neutral.Context(t), &adminv1.GetActorRequest{Kind: kind, Key: key})),
+			"history": fmt.Sprint(node.Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: kind, Key: key})),
 			"export":  w.export("acme"),
 		} {
 			if strings.Contains(got, homeadmin.Secret) || strings.Contains(got, "before") || !strings.Contains(got, "cents") {
@@ -78,7 +79,7 @@ func TestHistoryIsReadWithoutSeal(t *testing.T) {
 		store.isFull.Store(true)
 		defer store.isFull.Store(false)
 		for _, field := range []string{"", "cents"} {
-			got, err := w.Node(0).Runtime().Collections().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: kind, Key: key, Field: field})
+			got, err := w.Node(0).Runtime().Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: kind, Key: key, Field: field})
 			if len(got.GetEntries()) == 0 {
 				t.Errorf("the history of the field %q is empty: %v", field, err)
 			}

@@ -51,6 +51,8 @@ type world struct {
 	program *homeadmin.Program
 }
 
+func (w world) Context() context.Context { return neutral.Context(w.T) }
+
 func newWorld(t *testing.T, nodes int, opts ...cajun.Option) world {
 	p := new(homeadmin.Program)
 	return world{t, neutral.Start(t, nodes, p.Host(), cajun.Options(opts...)), p}
@@ -81,7 +83,7 @@ func (w world) home(name string) cajun.Home { return w.Client().Home("tenant", n
 func sum(t testing.TB, h cajun.Home) *adminv1.HomeKind {
 	t.Helper()
 	all := new(adminv1.HomeKind)
-	for _, k := range must[*adminv1.GetHomeResponse](t)(h.Show(t.Context())).GetKinds() {
+	for _, k := range must[*adminv1.GetHomeResponse](t)(h.Show(neutral.Context(t))).GetKinds() {
 		homeclient.Add(all, k)
 	}
 	return all
@@ -116,7 +118,7 @@ func outline(t testing.TB, export string) (actors []string) {
 // visit returns the number of the visits of a visitor, with this one.
 func visit(t testing.TB, from *cajun.Node, key string) int64 {
 	t.Helper()
-	return must[*tenantsv1.InvoiceState](t)(tenantsv1cajun.NewVisitorPid(from, key).Visit(t.Context(), new(emptypb.Empty))).GetCents()
+	return must[*tenantsv1.InvoiceState](t)(tenantsv1cajun.NewVisitorPid(from, key).Visit(neutral.Context(t), new(emptypb.Empty))).GetCents()
 }
 
 // neighbour returns a home in the shard of acme that begins with a prefix.
@@ -133,10 +135,10 @@ func stores() map[string]func(*testing.T) state.Store {
 	return map[string]func(*testing.T) state.Store{
 		"memory": func(*testing.T) state.Store { return memstate.New() },
 		"postgres": func(t *testing.T) state.Store {
-			return must[*pgstate.Store](t)(pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t))))
+			return must[*pgstate.Store](t)(pgstate.Open(neutral.Context(t), pgtest.Server(t), pgstate.WithSchema(pgtest.Schema(t))))
 		},
 		"etcd": func(t *testing.T) state.Store {
-			server := must[*embedetcd.Server](t)(embedetcd.Start(t.Context(), ""))
+			server := must[*embedetcd.Server](t)(embedetcd.Start(neutral.Context(t), ""))
 			t.Cleanup(func() { server.Close() })
 			client := must[*clientv3.Client](t)(clientv3.New(server.Config()))
 			t.Cleanup(func() { client.Close() })
@@ -163,13 +165,13 @@ func TestHome(t *testing.T) {
 			before := w.export(neighbours[1])
 			w.fillAcme()
 			w.checkExport()
-			if err := w.home("acme").Delete(t.Context()); err != nil {
+			if err := w.home("acme").Delete(neutral.Context(t)); err != nil {
 				t.Fatal(err)
 			}
 			if got := sum(t, w.home("acme")); got.GetActors() != 0 || got.GetTraces() == 0 || w.export("acme") != "" {
 				t.Errorf("the deleted home has %v", got)
 			}
-			if n, err := tenantsv1cajun.InvoicesByCents(w.Client()).Is(100).Count(t.Context()); n != 2*len(neighbours) || w.export(neighbours[1]) != before {
+			if n, err := tenantsv1cajun.InvoicesByCents(w.Client()).Is(100).Count(neutral.Context(t)); n != 2*len(neighbours) || w.export(neighbours[1]) != before {
 				t.Errorf("%d invoices are left, error %v", n, err)
 			}
 			for _, home := range neighbours {
@@ -280,15 +282,15 @@ func TestWrongHomes(t *testing.T) {
 		{"", "acme", connect.CodeNotFound}, {"tenants", "acme", connect.CodeNotFound},
 		{"match", "acme", 0}, {"tenant", "ac", 0}, {"tenant", strings.Repeat("a", 512), 0}, {"tenant", strings.Repeat("a", 511), 0},
 	} {
-		if err := w.Client().Home(test.option, test.name).Delete(t.Context()); (err == nil && test.want != 0) || (err != nil && connect.CodeOf(err) != test.want) {
+		if err := w.Client().Home(test.option, test.name).Delete(neutral.Context(t)); (err == nil && test.want != 0) || (err != nil && connect.CodeOf(err) != test.want) {
 			t.Errorf("%q/%.20q: %v", test.option, test.name, err)
 		}
 	}
 	homes := w.Node(0).Runtime().Homes()
-	token := must[*adminv1.ExportHomeResponse](t)(homes.ExportHome(t.Context(), &adminv1.ExportHomeRequest{Option: "tenant", Name: "acme"})).GetNextPageToken()
-	_, other := homes.ExportHome(t.Context(), &adminv1.ExportHomeRequest{Option: "tenant", Name: "other", PageToken: token})
-	_, method := homes.DeleteHome(t.Context(), &adminv1.DeleteHomeRequest{Option: "tenant", Name: "acme", PageToken: token})
-	_, from := homes.ExportHome(t.Context(), &adminv1.ExportHomeRequest{Option: "tenant", Name: "acme", FromKind: tenantsv1cajun.InvoiceKind, FromKey: "b/1"})
+	token := must[*adminv1.ExportHomeResponse](t)(homes.ExportHome(neutral.Context(t), &adminv1.ExportHomeRequest{Option: "tenant", Name: "acme"})).GetNextPageToken()
+	_, other := homes.ExportHome(neutral.Context(t), &adminv1.ExportHomeRequest{Option: "tenant", Name: "other", PageToken: token})
+	_, method := homes.DeleteHome(neutral.Context(t), &adminv1.DeleteHomeRequest{Option: "tenant", Name: "acme", PageToken: token})
+	_, from := homes.ExportHome(neutral.Context(t), &adminv1.ExportHomeRequest{Option: "tenant", Name: "acme", FromKind: tenantsv1cajun.InvoiceKind, FromKey: "b/1"})
 	for _, err := range []error{other, method, from} {
 		if connect.CodeOf(err) != connect.CodeInvalidArgument {
 			t.Errorf("a foreign position has the error %v", err)
@@ -302,17 +304,17 @@ func TestWrongHomes(t *testing.T) {
 // TestHomeInDatabases checks the database and the node of a home, with a store and without.
 func TestHomeInDatabases(t *testing.T) {
 	for databases, store := range map[uint32]state.Store{0: nil, 3: spread.New(memstate.New(), memstate.New(), memstate.New())} {
-		node := must[*cajun.Node](t)(cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(store), homeadmin.Visitors()))
+		node := must[*cajun.Node](t)(cajun.Start(neutral.Context(t), cajun.WithMetadata(memmeta.New()), cajun.WithState(store), homeadmin.Visitors()))
 		defer node.Close()
 		visit(t, node, "acme/ann")
 		home := node.Home("tenant", "acme")
 		shard := placement.ShardOf("acme", shards)
 		want := &adminv1.GetHomeResponse{Shard: shard, Database: min(databases, shard%3+1), Databases: databases,
 			Kinds: []*adminv1.HomeKind{{Kind: tenantsv1cajun.VisitorKind, Node: node.Name(), Actors: 1, InMemory: 1}}}
-		if got, err := home.Show(t.Context()); !proto.Equal(got, want) {
+		if got, err := home.Show(neutral.Context(t)); !proto.Equal(got, want) {
 			t.Errorf("the home is %v, want %v, error %v", got, want, err)
 		}
-		if err := home.Delete(t.Context()); err != nil || visit(t, node, "acme/ann") != 1 {
+		if err := home.Delete(neutral.Context(t)); err != nil || visit(t, node, "acme/ann") != 1 {
 			t.Errorf("with %d databases, the visitor stays: %v", databases, err)
 		}
 	}
@@ -330,21 +332,21 @@ func TestKindWithoutHost(t *testing.T) {
 		}
 		visit(t, w.Client(), "acme/ann")
 		var export strings.Builder
-		if err := w.home("acme").Export(t.Context(), &export); !errors.Is(err, cajun.ErrUnreadable) || len(outline(t, export.String())) != 2 {
+		if err := w.home("acme").Export(neutral.Context(t), &export); !errors.Is(err, cajun.ErrUnreadable) || len(outline(t, export.String())) != 2 {
 			t.Errorf("the export has the error %v:\n%s", err, &export)
 		}
 		name := filepath.Join(t.TempDir(), "export")
 		for range 2 { // a job takes ErrExist for a complete export
-			err := w.home("acme").ExportFile(t.Context(), name)
+			err := w.home("acme").ExportFile(neutral.Context(t), name)
 			if text, _ := os.ReadFile(name + ".part"); !errors.Is(err, cajun.ErrUnreadable) || string(text) != export.String() {
 				t.Errorf("the export to a file has the error %v:\n%s", err, text)
 			}
 		}
-		err := w.home("acme").Delete(t.Context())
+		err := w.home("acme").Delete(neutral.Context(t))
 		if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "no node hosts") || sum(t, w.home("acme")).GetActors() != 1 {
 			t.Errorf("the deletion has the error %v", err)
 		}
-		if err := w.home("other").Delete(t.Context()); err != nil {
+		if err := w.home("other").Delete(neutral.Context(t)); err != nil {
 			t.Error(err)
 		}
 	})

@@ -34,7 +34,7 @@ func TestReplacementThatStopsARunIsNotDone(t *testing.T) {
 		w := world{T: t, Cluster: neutral.Start(t, 1, tenantsv1cajun.HostInvoice(spawn, endless{})), kind: tenantsv1cajun.InvoiceKind}
 		for i := range 200 {
 			key := fmt.Sprint("acme/", i)
-			w.check(w.invoice(key).Collect(t.Context(), new(tenantsv1.Request)))
+			w.check(w.invoice(key).Collect(neutral.Context(t), new(tenantsv1.Request)))
 			w.pass(time.Millisecond)
 			w.want(busy, key, only(replace))
 			w.pass(time.Millisecond)

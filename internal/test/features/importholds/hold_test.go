@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 func TestHeldMessagesKeepTheirOrder(t *testing.T) {
@@ -29,7 +30,7 @@ func TestHeldMessagesKeepTheirOrder(t *testing.T) {
 		w.want(done, "acme/1", w.dump("acme/1", replace)...)
 		w.run("acme/1", w.tell("acme/9", digit(3)))
 		w.restartOwner("acme/1")
-		if entries := must(w.store.Agenda(t.Context(), w.id("acme/1").Shard, "", 1)); len(entries) == 0 || !journal.MayBeHeld(entries[0].Agenda) {
+		if entries := must(w.store.Agenda(neutral.Context(t), w.id("acme/1").Shard, "", 1)); len(entries) == 0 || !journal.MayBeHeld(entries[0].Agenda) {
 			t.Errorf("the agenda does not list the held actor: %v", entries)
 		}
 		w.wantCents("acme/9", 0)
@@ -66,7 +67,7 @@ func TestHandlersRemoveHeldTimers(t *testing.T) {
 		w.program.Fill(t, w.invoice("acme/1"))
 		w.pass(time.Minute)
 		w.want(done, "acme/1", w.dump("acme/1", replace)...)
-		w.check(cajun.Unschedule(t.Context(), w.invoice("acme/1"), "remind"))
+		w.check(cajun.Unschedule(neutral.Context(t), w.invoice("acme/1"), "remind"))
 		w.want(done, "acme/1", only(release))
 		w.Advance(2 * time.Hour)
 		w.wantCents("acme/1", 100)
@@ -95,7 +96,7 @@ func TestTransactionsWaitForClosedActors(t *testing.T) {
 		backup := w.dump("acme/2", replace)
 		w.run("acme/2", homeadmin.Add(5))
 		w.want(done, "acme/2", only(closeIt))
-		short, cancel := context.WithTimeout(t.Context(), 10*time.Second)
+		short, cancel := context.WithTimeout(neutral.Context(t), 10*time.Second)
 		defer cancel()
 		add := w.program.Request(homeadmin.Add(1))
 		if _, err := w.invoice("acme/2").Run(short, add); connect.CodeOf(err) != connect.CodeUnavailable || !strings.Contains(err.Error(), "cajun release") {
@@ -126,7 +127,7 @@ func TestTransactionsWaitForClosedActors(t *testing.T) {
 func TestDeletionOfAHeldHomeSendsNothing(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t)
-		w.check(w.invoice("acme/1").Collect(t.Context(), w.program.Request(nil)))
+		w.check(w.invoice("acme/1").Collect(neutral.Context(t), w.program.Request(nil)))
 		w.pass(time.Minute)
 		steps := w.dump("acme/1", create)
 		for _, row := range steps[0].GetRows() {
@@ -138,8 +139,8 @@ func TestDeletionOfAHeldHomeSendsNothing(t *testing.T) {
 		}
 		w.want(done, "copy/1", steps...)
 		w.run("copy/1", w.tell("acme/9", digit(1)))
-		w.check(w.invoice("copy/1").Tell(t.Context(), w.program.Request(w.tell("acme/9", digit(2)))))
-		w.check(w.Client().Home("tenant", "copy").Delete(t.Context()))
+		w.check(w.invoice("copy/1").Tell(neutral.Context(t), w.program.Request(w.tell("acme/9", digit(2)))))
+		w.check(w.Client().Home("tenant", "copy").Delete(neutral.Context(t)))
 		w.want(unchanged, "copy/1", only(release))
 		w.pass(time.Minute)
 		if w.stored("acme/9").Version != 0 {

@@ -167,8 +167,8 @@ func TestTimersGoOnAfterManyRows(t *testing.T) {
 			return &shelf{rows: probev1cajun.NewShelfCollections(self), called: &called}, nil
 		}, new(shelf)))
 		pid := probev1cajun.NewShelfPid(c.Client(), "s")
-		must(pid.Write(t.Context(), new(probev1.ShelfRequest)))
-		if err := cajun.Schedule(t.Context(), pid.Tell, new(probev1.ShelfRequest), cajun.Timer{Name: "t", After: 10 * time.Second}); err != nil {
+		must(pid.Write(neutral.Context(t), new(probev1.ShelfRequest)))
+		if err := cajun.Schedule(neutral.Context(t), pid.Tell, new(probev1.ShelfRequest), cajun.Timer{Name: "t", After: 10 * time.Second}); err != nil {
 			t.Fatal(err)
 		}
 		var rows []*statev1.ImportedRow
@@ -178,7 +178,7 @@ func TestTimersGoOnAfterManyRows(t *testing.T) {
 		for _, step := range patchOf(insert, 1, 3, rows...) {
 			time.Sleep(time.Second)
 			step.Run = 1
-			must(dispatch.Ask(t.Context(), c.Client().Runtime(), probev1cajun.ShelfKind, "s", link.TaskImport, must(proto.Marshal(step))))
+			must(dispatch.Ask(neutral.Context(t), c.Client().Runtime(), probev1cajun.ShelfKind, "s", link.TaskImport, must(proto.Marshal(step))))
 		}
 		time.Sleep(10 * time.Second)
 		if !called.Load() {

@@ -42,11 +42,12 @@ func TestClosedActorWithoutAStateTakesNoWork(t *testing.T) {
 		pid := probev1cajun.NewEchoPid(w.Client(), "e")
 		w.want(done, "e", only(closeIt))
 		w.pass(time.Minute)
-		if _, err := pid.EchoSure(t.Context(), new(probev1.EchoRequest)); err == nil || !strings.Contains(err.Error(), "an import restores") {
+		untilTimeout := t.Context() // the call is retried until the default timeout
+		if _, err := pid.EchoSure(untilTimeout, new(probev1.EchoRequest)); err == nil || !strings.Contains(err.Error(), "an import restores") {
 			t.Errorf("a call of a closed actor: %v", err)
 		}
 		w.want(done, "e", only(statev1.ImportStep_ACTION_DELETE))
-		must(pid.EchoSure(t.Context(), new(probev1.EchoRequest)))
+		must(pid.EchoSure(neutral.Context(t), new(probev1.EchoRequest)))
 		w.pass(2 * time.Hour)
 		if rings.Load() != 1 {
 			t.Errorf("the timer has rung %d times", rings.Load())

@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -46,7 +47,7 @@ func TestRestoreBringsBackDataAndWork(t *testing.T) {
 		}
 		w.wantTexts("acme/1", "map[milk:1 tea:1]")
 		w.run("acme/2", func(_ context.Context, i *homeadmin.Invoice) error { i.State.Number = "other"; return nil })
-		if _, err := w.invoice("acme/3").Run(t.Context(), w.program.Request(func(_ context.Context, i *homeadmin.Invoice) error {
+		if _, err := w.invoice("acme/3").Run(neutral.Context(t), w.program.Request(func(_ context.Context, i *homeadmin.Invoice) error {
 			i.State.Number = "acme/1"
 			return nil
 		})); connect.CodeOf(err) != connect.CodeAlreadyExists {
@@ -73,7 +74,7 @@ func TestRestoreReplacesIdempotencyKeys(t *testing.T) {
 		add := w.program.Request(homeadmin.Add(1))
 		call := func(from, to int) {
 			for i := from; i < to; i++ {
-				must(w.invoice("acme/1").Run(cajun.WithIdempotencyKey(t.Context(), fmt.Sprint(i)), add))
+				must(w.invoice("acme/1").Run(cajun.WithIdempotencyKey(neutral.Context(t), fmt.Sprint(i)), add))
 			}
 		}
 		call(0, 150)
@@ -139,7 +140,7 @@ func TestUnpackingSurvivesACrash(t *testing.T) {
 		w := newWorld(t)
 		add := w.program.Request(homeadmin.Add(1))
 		for i := range 200 {
-			w.check(cajun.Schedule(t.Context(), w.invoice("acme/1").Tell, add, cajun.Timer{Name: fmt.Sprint(i), After: time.Hour}))
+			w.check(cajun.Schedule(neutral.Context(t), w.invoice("acme/1").Tell, add, cajun.Timer{Name: fmt.Sprint(i), After: time.Hour}))
 		}
 		backup := w.dump("acme/1", create)
 		w.faults.setGuard(func(c state.Commit) error {
@@ -149,7 +150,7 @@ func TestUnpackingSurvivesACrash(t *testing.T) {
 			return nil
 		})
 		w.want(done, "acme/2", backup...)
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		ctx, cancel := context.WithTimeout(neutral.Context(t), time.Second)
 		defer cancel()
 		if _, err := w.invoice("acme/2").Run(ctx, add); err == nil || cajun.OutcomeOf(err) != guarantee.NotExecuted {
 			t.Fatalf("a call of half an actor: %v", err)
@@ -175,13 +176,13 @@ func TestImportedTasksStayBeforeLaterOnes(t *testing.T) {
 			source.restartOwner("acme/1")
 		}
 		source.want(done, "acme/1", only(hold))
-		source.check(source.invoice("acme/1").Tell(t.Context(), source.program.Request(digit(1))))
+		source.check(source.invoice("acme/1").Tell(neutral.Context(t), source.program.Request(digit(1))))
 		w := worldWith(t, source.program)
 		w.want(done, "acme/1", source.dump("acme/1", create)...)
-		w.check(w.invoice("acme/1").Collect(t.Context(), w.program.Request(digit(3))))
-		w.check(w.invoice("acme/1").Tell(t.Context(), w.program.Request(digit(2))))
+		w.check(w.invoice("acme/1").Collect(neutral.Context(t), w.program.Request(digit(3))))
+		w.check(w.invoice("acme/1").Tell(neutral.Context(t), w.program.Request(digit(2))))
 		var methods []string
-		for task := range journal.ReadTasks(t.Context(), w.store, w.id("acme/1"), w.stored("acme/1"), "") {
+		for task := range journal.ReadTasks(neutral.Context(t), w.store, w.id("acme/1"), w.stored("acme/1"), "") {
 			methods = append(methods, task.GetMessage().GetMethod())
 		}
 		if got := strings.Join(methods, " "); got != "Tell Collect Tell" {
@@ -195,7 +196,7 @@ func TestLargeValuesFollowTheirTasks(t *testing.T) {
 		w := newWorld(t)
 		large := w.program.Request(homeadmin.Add(1))
 		large.Text = strings.Repeat("x", 300<<10)
-		w.check(w.invoice("acme/1").Collect(t.Context(), large))
+		w.check(w.invoice("acme/1").Collect(neutral.Context(t), large))
 		w.pass(time.Minute)
 		w.want(done, "acme/2", w.dump("acme/1", create)...)
 		w.pass(time.Minute)
@@ -239,7 +240,7 @@ func TestDeletionByARestoreLeavesNothing(t *testing.T) {
 		if c := must(journal.ContentsOf(w.stored("acme/1"))); !c.IsTombstone() || journal.HoldIn(w.stored("acme/1")) != nil {
 			t.Errorf("the actor has %+v", c)
 		}
-		if n := must(tenantsv1cajun.InvoicesByCents(w.Client()).Count(t.Context())); n != 0 {
+		if n := must(tenantsv1cajun.InvoicesByCents(w.Client()).Count(neutral.Context(t))); n != 0 {
 			t.Errorf("the index has %d actors", n)
 		}
 	})
@@ -253,12 +254,12 @@ func TestOlderNodesEndTheStaging(t *testing.T) {
 		w.want(done, "acme/1", steps[:4]...)
 		w.Kill(w.Owner(w.invoice("acme/1")))
 		var fence state.Fence
-		stored := must(state.Peek(t.Context(), w.store, w.id("acme/1"), &fence))
+		stored := must(state.Peek(neutral.Context(t), w.store, w.id("acme/1"), &fence))
 		row := stored.Rows[slices.IndexFunc(stored.Rows, func(r state.Row) bool { return strings.HasPrefix(r.Name, collection.HeaderRow) })]
 		h := new(statev1.CollectionHeader)
 		w.check(proto.Unmarshal(row.Value, h))
 		row.Value = must(proto.Marshal(&statev1.CollectionHeader{Gaps: h.GetGaps(), IsDropped: true}))
-		w.check(w.store.Commit(t.Context(), []state.Commit{{Actor: w.id("acme/1"), Fence: fence, Version: stored.Version, Record: stored.Record,
+		w.check(w.store.Commit(neutral.Context(t), []state.Commit{{Actor: w.id("acme/1"), Fence: fence, Version: stored.Version, Record: stored.Record,
 			Put: []state.Row{row}}}))
 		w.want(unstaged, "acme/1", steps[4])
 	})

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -57,7 +58,7 @@ func TestListOfQueuesFollowsImports(t *testing.T) {
 		w, _ := withWorkers(t, queues.Code{})
 		w.want(done, "a", only(hold))
 		for range 3 {
-			w.check(w.worker("a").Strict(t.Context(), new(queuesv1.Job)))
+			w.check(w.worker("a").Strict(neutral.Context(t), new(queuesv1.Job)))
 		}
 		w.wantQueues("a 3")
 		w.want(done, "b", w.dump("a", create)...)
@@ -89,11 +90,11 @@ func TestFullQueueTakesTheMessagesOfAHeldSender(t *testing.T) {
 					},
 				})
 				for range 4 { // the first one becomes the dead letter that blocks the others
-					w.check(w.worker("full").Limited(t.Context(), new(queuesv1.Job)))
+					w.check(w.worker("full").Limited(neutral.Context(t), new(queuesv1.Job)))
 					w.pass(time.Minute)
 				}
 				send := func() {
-					must(w.worker(sender).Run(t.Context(), new(queuesv1.Job)))
+					must(w.worker(sender).Run(neutral.Context(t), new(queuesv1.Job)))
 					w.pass(time.Minute)
 				}
 				send()
@@ -130,7 +131,7 @@ func TestReplacementFreesTheNumbersOfDeadLetters(t *testing.T) {
 		})
 		send := func(job int64) {
 			next.Store(job)
-			must(w.worker("a").Run(t.Context(), new(queuesv1.Job)))
+			must(w.worker("a").Run(neutral.Context(t), new(queuesv1.Job)))
 			w.pass(2 * time.Minute)
 		}
 		wantRemembered := func(want int) {
@@ -156,16 +157,16 @@ func TestRefreshWaitsForClosedActors(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		var activations atomic.Int32
 		w, p := withWorkers(t, queues.Code{Activate: func(context.Context, *queues.Worker) error { activations.Add(1); return nil }})
-		w.check(w.worker("a").Plain(t.Context(), new(queuesv1.Job)))
+		w.check(w.worker("a").Plain(neutral.Context(t), new(queuesv1.Job)))
 		w.pass(time.Second)
-		w.check(cajun.Schedule(t.Context(), w.worker("a").Plain, new(queuesv1.Job), cajun.Timer{Name: "held", After: time.Second}))
+		w.check(cajun.Schedule(neutral.Context(t), w.worker("a").Plain, new(queuesv1.Job), cajun.Timer{Name: "held", After: time.Second}))
 		w.want(done, "a", only(closeIt))
 		activations.Store(0)
 		admin := w.Client().Runtime().Admin()
-		must(admin.RefreshActors(t.Context(), &adminv1.RefreshActorsRequest{Kind: w.kind}))
+		must(admin.RefreshActors(neutral.Context(t), &adminv1.RefreshActorsRequest{Kind: w.kind}))
 		want := func(when string, activated int32, hasEnded bool) {
 			w.pass(5 * time.Minute)
-			kinds := must(admin.ListIndexes(t.Context(), new(adminv1.ListIndexesRequest))).GetKinds()
+			kinds := must(admin.ListIndexes(neutral.Context(t), new(adminv1.ListIndexesRequest))).GetKinds()
 			pass := kinds[slices.IndexFunc(kinds, func(k *adminv1.KindIndexes) bool { return k.GetKind() == w.kind })].GetPass()
 			if activations.Load() != activated || (pass.GetEnded() != nil) != hasEnded || len(p.Runs("Plain")) != 1 {
 				t.Errorf("%s, there are %d activations and the runs %v; the refresh is %v", when, activations.Load(), p.Runs("Plain"), pass)

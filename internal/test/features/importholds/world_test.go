@@ -88,6 +88,8 @@ type world struct {
 	shards int
 }
 
+func (w world) Context() context.Context { return neutral.Context(w.T) }
+
 func newWorld(t *testing.T) world { return worldWith(t, new(homeadmin.Program)) }
 
 func worldWith(t *testing.T, p *homeadmin.Program, opts ...cajun.Option) world {

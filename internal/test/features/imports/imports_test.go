@@ -32,6 +32,8 @@ type world struct {
 	folder  string
 }
 
+func (w *world) Context() context.Context { return neutral.Context(w.T) }
+
 func test(t *testing.T, f func(w *world)) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/console"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 )
@@ -46,7 +47,7 @@ func newTerminal(t *testing.T) *terminal {
 	}
 	addr := free.Addr().String()
 	_ = free.Close()
-	w.node, err = cajun.Start(t.Context(), cajunpg.With(database), w.Host(), console.With(addr, console.WithAuthorize(
+	w.node, err = cajun.Start(neutral.Context(t), cajunpg.With(database), w.Host(), console.With(addr, console.WithAuthorize(
 		func(*http.Request) (console.Operator, error) {
 			return console.Operator{Name: "olga", Data: true, Changes: true, Bulk: true, Hidden: true}, nil
 		})))

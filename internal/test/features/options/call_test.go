@@ -49,7 +49,7 @@ func TestBackoffOfCalls(t *testing.T) {
 		store.isDown.Store(true)
 		defer store.isDown.Store(false)
 		k.runs.Store(0)
-		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		ctx, cancel := context.WithTimeout(neutral.Context(t), time.Minute)
 		defer cancel()
 		_, err := k.method.Call(ctx, cajun.NewPid(c.Node(0), k.kind, "a"), wrapperspb.Int64(1))
 		if runs := k.runs.Load(); err == nil || !strings.Contains(err.Error(), "retried") || runs > 4 {
@@ -68,7 +68,7 @@ func TestMaxMessage(t *testing.T) {
 			cajun.Host(kind, func(*cajun.Self) (*counter, error) { return new(counter), nil },
 				cajun.Handle(echo, func(_ *counter, _ context.Context, r *blob) (*blob, error) { return r, nil })))
 		for size, fits := range map[int]bool{60 << 10: true, 70 << 10: false} {
-			_, err := echo.Call(t.Context(), cajun.NewPid(c.Client(), kind, "a"), wrapperspb.Bytes(make([]byte, size)))
+			_, err := echo.Call(neutral.Context(t), cajun.NewPid(c.Client(), kind, "a"), wrapperspb.Bytes(make([]byte, size)))
 			if (fits && err != nil) || (!fits && !errors.Is(err, cajun.ErrTooLarge)) {
 				t.Errorf("a request of %d bytes: %v", size, err)
 			}

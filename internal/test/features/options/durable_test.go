@@ -69,14 +69,14 @@ func TestDurableActorRollsBack(t *testing.T) {
 		log := new(warnings)
 		c := neutral.Start(t, 2, ws.host(), log.option())
 
-		_, err := defaultsv1cajun.NewWalletPid(c.Client(), "root").Run(t.Context(), new(emptypb.Empty))
+		_, err := defaultsv1cajun.NewWalletPid(c.Client(), "root").Run(neutral.Context(t), new(emptypb.Empty))
 		if cajun.OutcomeOf(err) != guarantee.Answered {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Second) // for messages
 
 		for key, want := range map[string]int64{"root": 0, "added": 0, "tipped": 0, "guessed": 1} {
-			got, err := defaultsv1cajun.NewWalletPid(c.Client(), key).Add(t.Context(), new(defaultsv1.Coins))
+			got, err := defaultsv1cajun.NewWalletPid(c.Client(), key).Add(neutral.Context(t), new(defaultsv1.Coins))
 			if err != nil || got.GetCount() != want {
 				t.Errorf("%s has %v, %v; want %d", key, got, err, want)
 			}
@@ -96,11 +96,11 @@ func TestDurableActorIsRenewed(t *testing.T) {
 
 		const failures = 5
 		for range failures {
-			if _, err := pid.Run(t.Context(), new(emptypb.Empty)); err == nil {
+			if _, err := pid.Run(neutral.Context(t), new(emptypb.Empty)); err == nil {
 				t.Fatal("the handler has not failed")
 			}
 		}
-		if _, err := pid.Add(t.Context(), new(defaultsv1.Coins)); err != nil {
+		if _, err := pid.Add(neutral.Context(t), new(defaultsv1.Coins)); err != nil {
 			t.Fatal(err)
 		}
 
@@ -114,7 +114,7 @@ func TestDurableActorIsRenewed(t *testing.T) {
 func TestGatewayKnowsDefaultsOfDurableActor(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		client := neutral.Start(t, 1, new(wallets).host()).Client()
-		kind, err := client.Kind(t.Context(), defaultsv1cajun.WalletKind)
+		kind, err := client.Kind(neutral.Context(t), defaultsv1cajun.WalletKind)
 		if err != nil {
 			t.Fatal(err)
 		}

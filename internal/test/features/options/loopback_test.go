@@ -22,13 +22,13 @@ func TestWarnsOfLoopbackAddress(t *testing.T) {
 				log := new(warnings)
 				c := neutral.Start(t, 1)
 				host := c.Add(k.host(), cajun.WithListen(address), log.option())
-				if err := k.call(t.Context(), c.Node(0), "Add"); err != nil {
+				if err := k.call(neutral.Context(t), c.Node(0), "Add"); err != nil {
 					t.Fatal(err)
 				}
 				log.want(t, 0, "loopback")
 
 				for _, machine := range []string{"another machine", "a third one"} {
-					err := engine.PartsOf(c.Node(0).Runtime()).Actors().Session.Update(t.Context(), func(m *member.Member) { m.Loopback = machine })
+					err := engine.PartsOf(c.Node(0).Runtime()).Actors().Session.Update(neutral.Context(t), func(m *member.Member) { m.Loopback = machine })
 					if err != nil {
 						t.Fatal(err)
 					}
@@ -43,7 +43,7 @@ func TestWarnsOfLoopbackAddress(t *testing.T) {
 
 				c.Refuse(0, host)
 				c.Refuse(host, 0)
-				ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+				ctx, cancel := context.WithTimeout(neutral.Context(t), time.Second)
 				defer cancel()
 				err := k.call(ctx, c.Node(0), "Add")
 				if err == nil || strings.Contains(err.Error(), "advertises the loopback address "+address) != isLoopback {

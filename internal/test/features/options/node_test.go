@@ -57,7 +57,7 @@ func (c *counters) host() cajun.Option {
 // add adds 1 to an actor, and returns its sum.
 func (c *counters) add(t *testing.T, from *cajun.Node, key string) int64 {
 	t.Helper()
-	sum, err := c.method.Call(t.Context(), cajun.NewPid(from, c.kind, key), wrapperspb.Int64(1))
+	sum, err := c.method.Call(neutral.Context(t), cajun.NewPid(from, c.kind, key), wrapperspb.Int64(1))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -68,7 +68,7 @@ func (c *counters) add(t *testing.T, from *cajun.Node, key string) int64 {
 func start(t *testing.T, opts ...cajun.Option) (*cajun.Node, error) {
 	store := memmeta.New()
 	t.Cleanup(func() { store.Close() })
-	n, err := cajun.Start(t.Context(), cajun.WithMetadata(store), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...))
+	n, err := cajun.Start(neutral.Context(t), cajun.WithMetadata(store), cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...))
 	if err == nil {
 		t.Cleanup(func() { n.Close() })
 	}
@@ -183,7 +183,7 @@ func metrics(t *testing.T, opts ...cajun.Option) (provided int, written string) 
 	c := cajuntest.Start(t, 1, k.host(), cajun.WithMeterProvider(sdkmetric.NewMeterProvider(sdkmetric.WithReader(reader))), cajun.Options(opts...))
 	k.add(t, c.Node(0), "a")
 	var got metricdata.ResourceMetrics
-	if err := reader.Collect(t.Context(), &got); err != nil {
+	if err := reader.Collect(neutral.Context(t), &got); err != nil {
 		t.Fatal(err)
 	}
 	for _, scope := range got.ScopeMetrics {

@@ -99,12 +99,12 @@ func TestHistory(t *testing.T) {
 			k := declared(t, options)
 			c := neutral.Start(t, 1, k.host())
 			for range 2 {
-				if _, err := k.method.Call(t.Context(), cajun.NewPid(c.Node(0), k.kind, "a"), &number{Value: 1}); err != nil {
+				if _, err := k.method.Call(neutral.Context(t), cajun.NewPid(c.Node(0), k.kind, "a"), &number{Value: 1}); err != nil {
 					t.Fatal(err)
 				}
 				c.Advance(time.Hour)
 			}
-			page, err := c.Node(0).Runtime().Collections().ReadHistory(t.Context(), &adminv1.ReadHistoryRequest{Kind: k.kind.Name, Key: "a"})
+			page, err := c.Node(0).Runtime().Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: k.kind.Name, Key: "a"})
 			if len(page.GetEntries()) != want || (err == nil) != options.GetHistory() {
 				t.Errorf("with %v, the history is %v: %v", options, page, err)
 			}
@@ -146,7 +146,7 @@ func TestTableOfHistory(t *testing.T) {
 		earlier.GetMessages()[1].GetFields()[3].Name = "code"
 		schemas := map[string]*statev1.StateSchema{stateschema.RowsOf(k.kind.Name): earlier}
 		store := memstate.New()
-		if err := stateschema.RememberSchemas(t.Context(), store, schemas, ""); err != nil {
+		if err := stateschema.RememberSchemas(neutral.Context(t), store, schemas, ""); err != nil {
 			t.Fatal(err)
 		}
 		if _, err := start(t, k.host(), cajun.WithState(views.wrap(store)), cajun.WithTransport(memlink.NewNetwork().Transport())); err != nil {
@@ -174,7 +174,7 @@ func TestRetry(t *testing.T) {
 					runs.Add(1)
 					return errors.New("the mail server is away")
 				})))
-		if err := send.Send(t.Context(), cajun.NewPid(c.Node(0), kind, "a"), new(number)); err != nil {
+		if err := send.Send(neutral.Context(t), cajun.NewPid(c.Node(0), kind, "a"), new(number)); err != nil {
 			t.Fatal(err)
 		}
 		c.Advance(time.Minute)

@@ -123,7 +123,7 @@ func TestWarnsOfCallOutsideOfTransaction(t *testing.T) {
 					}}
 					node := neutral.Start(t, 1, k.host(), ws.host(), cajun.WithDelivery(test.ofNode), log.option()).Node(0)
 
-					if _, err := defaultsv1cajun.NewWalletPid(node, "w").Run(t.Context(), new(emptypb.Empty)); err != nil {
+					if _, err := defaultsv1cajun.NewWalletPid(node, "w").Run(neutral.Context(t), new(emptypb.Empty)); err != nil {
 						t.Fatal(err)
 					}
 					log.want(t, test.warnings, "guarantee")
@@ -141,12 +141,12 @@ func TestWarnsOfCallOutsideOfAtomically(t *testing.T) {
 		client := neutral.Start(t, 1, k.host(), log.option()).Client()
 
 		// Without a transaction, the caller of a failed call gets an error, and so expects no more than it gets.
-		if err := k.call(t.Context(), client, "Add"); err != nil {
+		if err := k.call(neutral.Context(t), client, "Add"); err != nil {
 			t.Fatal(err)
 		}
 		log.want(t, 0, "guarantee")
 
-		err := cajun.Atomically(t.Context(), client, func(ctx context.Context) error { return k.call(ctx, client, "Add") })
+		err := cajun.Atomically(neutral.Context(t), client, func(ctx context.Context) error { return k.call(ctx, client, "Add") })
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -161,7 +161,7 @@ func TestWarnsOfMessageThatIsNotStored(t *testing.T) {
 			log := new(warnings)
 			c := neutral.Start(t, 1, k.host(), log.option())
 
-			if err := k.call(t.Context(), c.Client(), "Tell"); err != nil {
+			if err := k.call(neutral.Context(t), c.Client(), "Tell"); err != nil {
 				t.Fatal(err)
 			}
 			time.Sleep(time.Second) // for messages
@@ -193,7 +193,7 @@ func TestWarnsOfCallerWithLowerGuarantee(t *testing.T) {
 					c.Add(ws.host())
 					c.Add(newTill(test.ofHost).host(), cajun.WithDelivery(test.ofHostsNode), log.option())
 
-					if _, err := defaultsv1cajun.NewWalletPid(c.Node(0), "w").Run(t.Context(), new(emptypb.Empty)); err != nil {
+					if _, err := defaultsv1cajun.NewWalletPid(c.Node(0), "w").Run(neutral.Context(t), new(emptypb.Empty)); err != nil {
 						t.Fatal(err)
 					}
 					time.Sleep(time.Second) // for messages

@@ -93,15 +93,15 @@ func ordersPerSecond(t *testing.T, nodes int) (rate float64) {
 			orders.Add(1)
 			return err
 		})
-		sleep.For(t.Context(), window/2) // the homes find their nodes
+		sleep.For(neutral.Context(t), window/2) // the homes find their nodes
 		commits.Store(0)
 		orders.Store(0)
-		sleep.For(t.Context(), window)
+		sleep.For(neutral.Context(t), window)
 		rate = float64(orders.Load()) / window.Seconds()
 		t.Logf("%d nodes and databases: %.0f orders per second, %.1f per commit", nodes, rate, float64(orders.Load())/float64(commits.Load()))
 		stop()
 		for home, want := range made {
-			if got, err := officev1cajun.NewOfficePid(c.Node(0), tenant(home)).Get(t.Context(), new(emptypb.Empty)); got.GetN() != want {
+			if got, err := officev1cajun.NewOfficePid(c.Node(0), tenant(home)).Get(neutral.Context(t), new(emptypb.Empty)); got.GetN() != want {
 				t.Errorf("home %d has counted %d orders, %v; want %d", home, got.GetN(), err, want)
 			}
 		}

@@ -93,7 +93,7 @@ func TestTogether(t *testing.T) {
 			})
 			after := func(what string, nodes int) {
 				began := time.Now()
-				for sleep.For(t.Context(), 10*time.Millisecond) {
+				for sleep.For(neutral.Context(t), 10*time.Millisecond) {
 					apart, counts := layout(client)
 					if apart == 0 && len(counts) == nodes && counts[nodes-1]-counts[0] <= max(1, homes/nodes/5+1) {
 						t.Logf("%d homes, %s: together after %v: %v", homes, what, time.Since(began), counts)
@@ -104,7 +104,7 @@ func TestTogether(t *testing.T) {
 					}
 				}
 			}
-			sleep.For(t.Context(), time.Duration(7*homes)*time.Millisecond)
+			sleep.For(neutral.Context(t), time.Duration(7*homes)*time.Millisecond)
 			c.Add()
 			c.Add()
 			after("two joins", 3)
@@ -112,13 +112,13 @@ func TestTogether(t *testing.T) {
 			after("a join", 4)
 			c.Kill(0)
 			after("a kill of the leader", 3)
-			if err := c.Node(1).Drain(t.Context()); err != nil {
+			if err := c.Node(1).Drain(neutral.Context(t)); err != nil {
 				t.Fatal(err)
 			}
 			after("a drain", 2)
 			stop()
 			for home, want := range added {
-				if got, err := officev1cajun.NewOfficePid(client, tenant(home)).Get(t.Context(), new(emptypb.Empty)); got.GetN() != want {
+				if got, err := officev1cajun.NewOfficePid(client, tenant(home)).Get(neutral.Context(t), new(emptypb.Empty)); got.GetN() != want {
 					t.Errorf("home %d has %d, %v; want %d", home, got.GetN(), err, want)
 				}
 			}

@@ -37,7 +37,7 @@ func callHomes(t *testing.T, from cajun.Caller, parts []float64, perSecond float
 	}
 	for home, part := range parts {
 		sum += part
-		if call(t.Context(), home) != nil {
+		if call(neutral.Context(t), home) != nil {
 			t.Fatalf("home %d does not answer", home)
 		}
 	}
@@ -94,9 +94,9 @@ func TestUnevenHomes(t *testing.T) {
 		}
 		client := c.Client()
 		callHomes(t, client, parts, perSecond)
-		sleep.For(t.Context(), time.Minute)
+		sleep.For(neutral.Context(t), time.Minute)
 		before := busiest(t, client, nodes, parts)
-		sleep.For(t.Context(), 4*time.Minute)
+		sleep.For(neutral.Context(t), 4*time.Minute)
 		after := busiest(t, client, nodes, parts)
 		shards := owners(client)
 		t.Logf("the busiest of %d nodes has %.2f times the ideal before, and %.2f after", nodes, before, after)
@@ -104,7 +104,7 @@ func TestUnevenHomes(t *testing.T) {
 			t.Error("the homes are still uneven")
 		}
 		c.Kill(first)
-		sleep.For(t.Context(), 4*time.Minute)
+		sleep.For(neutral.Context(t), 4*time.Minute)
 		if !maps.Equal(shards, owners(client)) {
 			t.Error("the homes have moved again")
 		}
@@ -116,7 +116,7 @@ func TestBusiestHomes(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := neutral.Start(t, 1, colocation.Host())
 		list := func() []*adminv1.BusyHome {
-			status, err := c.Node(0).Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+			status, err := c.Node(0).Runtime().Admin().GetCluster(neutral.Context(t), new(adminv1.GetClusterRequest))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -124,11 +124,11 @@ func TestBusiestHomes(t *testing.T) {
 		}
 		stop := callHomes(t, c.Node(0), append([]float64{20, 60}, slices.Repeat([]float64{1}, 20)...), 50)
 		for range 1000 {
-			if _, err := officev1cajun.NewBoardPid(c.Node(0), "no home").Add(t.Context(), new(officev1.AddRequest)); err != nil {
+			if _, err := officev1cajun.NewBoardPid(c.Node(0), "no home").Add(neutral.Context(t), new(officev1.AddRequest)); err != nil {
 				t.Fatal(err)
 			}
 		}
-		sleep.For(t.Context(), 40*time.Second)
+		sleep.For(neutral.Context(t), 40*time.Second)
 		homes := list()
 		if len(homes) != 10 {
 			t.Fatalf("the homes are %v", homes)
@@ -139,7 +139,7 @@ func TestBusiestHomes(t *testing.T) {
 			}
 		}
 		stop()
-		sleep.For(t.Context(), time.Minute)
+		sleep.For(neutral.Context(t), time.Minute)
 		if len(list()) > 0 {
 			t.Errorf("after a minute without calls, the homes are %v", list())
 		}

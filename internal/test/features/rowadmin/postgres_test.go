@@ -26,7 +26,7 @@ func TestPersonInRows(t *testing.T) {
 	const person = "eve@example.com"
 	schema := pgtest.Schema(t)
 	db := pgtest.Connect(t, pgtest.Server(t))
-	store, err := pgstate.Open(t.Context(), pgtest.Server(t), pgstate.WithSchema(schema))
+	store, err := pgstate.Open(neutral.Context(t), pgtest.Server(t), pgstate.WithSchema(schema))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,10 +48,10 @@ func TestPersonInRows(t *testing.T) {
 		t.Errorf("the query finds the person %d times, want it in the key and the value of 600 rows", n)
 	}
 	c.Run(t, node, "go", func(ctx context.Context, r *rowadmin.Room) error { return r.Written.Of(person).DeleteAll(ctx) })
-	if _, err := admin.DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "own"}); err != nil {
+	if _, err := admin.DeleteActor(neutral.Context(t), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "own"}); err != nil {
 		t.Fatal(err)
 	}
-	page, err := node.Runtime().Collections().ReadRows(t.Context(), &adminv1.ReadRowsRequest{Kind: clubv1cajun.RoomKind, Key: "go", Collection: "written"})
+	page, err := node.Runtime().Collections().ReadRows(neutral.Context(t), &adminv1.ReadRowsRequest{Kind: clubv1cajun.RoomKind, Key: "go", Collection: "written"})
 	if len(page.GetRows()) != 1 {
 		t.Errorf("the operator sees %d rows, error %v", len(page.GetRows()), err)
 	}
