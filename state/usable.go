@@ -3,6 +3,7 @@ package state
 import (
 	"context"
 	"fmt"
+	"strings"
 )
 
 // Check returns nil if a node can use a store. Otherwise it returns the reason, and what to do. It writes nothing. cajun.Start calls it.
@@ -30,14 +31,16 @@ func Check(ctx context.Context, s Store) error {
 // CheckWrapper is the part of Check for a program that only reads, and so also takes a database of an old release. It returns an error
 // that wraps ErrInvalid if a store embeds another one, and has not declared that the inherited methods return the right data.
 func CheckWrapper(s Store) error {
+	var steps []string
 	if !s.AllowsRows(s) {
-		return invalid("the store %T, or one inside it, embeds another store, whose method Rows would bypass it: if it changes values, do "+
-			"that also in Rows and in Commit.Collections; then give it a method AllowsRows that returns true", s)
+		steps = append(steps, "If it changes values, do that also in Rows and in Commit.Collections; then give it a method AllowsRows that returns true")
 	}
 	if !s.AllowsBulkReads(s) {
-		return invalid("the store %T, or one inside it, embeds another store, whose methods Read, Count and OpenMoment would bypass it: if "+
-			"it changes values, do that also in Read and in the reads of a Moment, and if it changes keys or index entries, also in Count; "+
-			"then give it a method AllowsBulkReads that returns true", s)
+		steps = append(steps, "If it changes values, do that also in Read and in the reads of a Moment, and if it changes keys or index entries, also "+
+			"in Count; then give it a method AllowsBulkReads that returns true")
+	}
+	if len(steps) > 0 {
+		return invalid("the store %T, or one inside it, embeds another store, whose inherited methods would bypass it. %s", s, strings.Join(steps, ". "))
 	}
 	return nil
 }
