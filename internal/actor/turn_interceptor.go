@@ -9,15 +9,18 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// This file runs a handler behind the inbound interceptors. Only the end of the turn rolls back what a failed run has changed. So unless
-// the method only reads, the handler does not run again after a failure, and no interceptor can turn that into a success.
+// This file runs a handler behind the inbound interceptors. Only the end of the turn commits or rolls back what a run has changed. So unless
+// the method only reads, the handler runs at most once in a turn, and no interceptor can turn its failure into a success.
 
 var errHandlerPanicked = errors.New("the handler panicked, and an inbound interceptor recovered: its changes are rolled back")
 
 // interception is one attempt of a call on its way through the inbound interceptors.
 type interception struct {
 	call *call
-	// failed is the error of the handler, or nil.
+	gate rpc.Gate
+	// hasRun is true after the only run of a handler with side effects. reply and failed are its result.
+	hasRun bool
+	reply  proto.Message
 	failed error
 }
 
@@ -31,19 +34,30 @@ func (c *call) invoke(ctx context.Context, instance any) (proto.Message, error) 
 		return c.runHandler(ctx, instance, c.req)
 	}
 
-	run := &interception{call: c}
-	info := c.info()
-	info.Origin = run
-	reply, err := intercepted(ctx, info, c.req)
+	run := &interception{call: c, gate: rpc.NewGate()}
+	reply, err := run.pass(ctx, intercepted)
 	if err == nil && run.failed != nil {
 		return nil, run.failed
 	}
 	return reply, err
 }
 
+// pass runs the interceptors, and waits for a handler that they have left running. The watchdog bounds that wait.
+func (run *interception) pass(ctx context.Context, interceptors rpc.Invoker) (proto.Message, error) {
+	defer run.gate.Close()
+	info := run.call.info()
+	info.Origin = run
+	return interceptors(ctx, info, run.call.req)
+}
+
 // invokeHandler is the innermost inbound invoker. It runs the handler.
 func invokeHandler(ctx context.Context, i rpc.Info, req proto.Message) (proto.Message, error) {
 	run := i.Origin.(*interception)
+	if fail := run.gate.Enter(); fail != nil {
+		return nil, fail.Err()
+	}
+	defer run.gate.Leave()
+
 	c := run.call
 	instance := c.ownInstance()
 	if instance == nil { // an interceptor was blocked
@@ -54,12 +68,10 @@ func invokeHandler(ctx context.Context, i rpc.Info, req proto.Message) (proto.Me
 	if c.method.spec.Options.NoSideEffects {
 		return c.runHandler(ctx, instance, req)
 	}
-	if run.failed != nil {
-		return nil, run.failed
+	if !run.hasRun {
+		run.hasRun = true
+		run.failed = errHandlerPanicked // unless it returns
+		run.reply, run.failed = c.runHandler(ctx, instance, req)
 	}
-
-	run.failed = errHandlerPanicked // unless it returns
-	reply, err := c.runHandler(ctx, instance, req)
-	run.failed = err
-	return reply, err
+	return run.reply, run.failed
 }

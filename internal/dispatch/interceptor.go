@@ -3,7 +3,6 @@ package dispatch
 import (
 	"context"
 	"errors"
-	"sync"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -24,12 +23,9 @@ type interception struct {
 	// returned is the failure of their latest call of next, or nil. They have got it as returnedErr.
 	returned    *rpc.Failure
 	returnedErr error
-
-	// An interceptor may return while its call of next still runs. ended is closed then, which ends a wait for a number. numbering guards
-	// passedOn, which is true once the call has its number and may be sent.
-	ended     chan struct{}
-	numbering sync.Mutex
-	passedOn  bool
+	// passedOn is true once the call has its number, and may be sent.
+	passedOn bool
+	gate     rpc.Gate
 }
 
 // intercept makes a call through the node's outbound interceptors. It adds an outcome to errors of the interceptors. If they
@@ -39,30 +35,17 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Me
 	o.requestType = o.Request.ProtoReflect().Type()
 	o.limit = o.Deadline
 	o.isUntimed = o.Client.Untimed
-	o.ended = make(chan struct{})
+	reply, err = d.runInterceptors(ctx, o)
 
-	if o.OwnDeadline {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithDeadline(ctx, o.Deadline) // the context of withDeadline ends only for code that calls Done
-		defer cancel()
-	}
-	o.OwnDeadline = false
-
-	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
-		Peer: d.Session.ID(), Values: o.Headers, Origin: o}
-	reply, err = d.outbound(ctx, info, o.Request)
-
-	close(o.ended)
-	passedOn := o.wasPassedOn()
-
+	isErrorOfCall := o.returned != nil && errors.Is(err, o.returnedErr) && rpc.OutcomeOf(err) == rpc.OutcomeOf(o.returnedErr)
 	needsReply := o.Method.Replies() && !o.isStored()
 	switch {
-	case err != nil && (o.returnedErr == nil || !errors.Is(err, o.returnedErr)):
+	case err != nil && !isErrorOfCall:
 		// The error comes from an interceptor, perhaps from another call of it. Such an error does not
 		// contain the outcome of this call.
 		f := rpc.HandlerError(err)
 		f.Outcome = guarantee.MaybeExecuted
-		if !passedOn {
+		if !o.passedOn {
 			f.Outcome = guarantee.NotExecuted
 		}
 		return nil, nil, f.Err()
@@ -79,6 +62,25 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Me
 	return reply, nil, nil
 }
 
+// runInterceptors runs the interceptors. If they return while their call of next still runs, it cancels that call and waits for it.
+func (d *Dispatcher) runInterceptors(ctx context.Context, o *outgoing) (proto.Message, error) {
+	o.gate = rpc.NewGate()
+	defer o.gate.Close()
+
+	var cancel context.CancelFunc
+	if o.OwnDeadline {
+		ctx, cancel = context.WithDeadline(ctx, o.Deadline) // the context of withDeadline ends only for code that calls Done
+	} else {
+		ctx, cancel = context.WithCancel(ctx)
+	}
+	defer cancel()
+	o.OwnDeadline = false
+
+	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
+		Peer: d.Session.ID(), Values: o.Headers, Origin: o}
+	return d.outbound(ctx, info, o.Request)
+}
+
 // hasType reports whether m is a message of a type, and not nil.
 func hasType(m proto.Message, t protoreflect.MessageType) bool {
 	return m != nil && m.ProtoReflect().IsValid() && m.ProtoReflect().Type() == t
@@ -88,6 +90,11 @@ func hasType(m proto.Message, t protoreflect.MessageType) bool {
 // for one of these calls does not apply to the next.
 func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Message) (proto.Message, error) {
 	o := c.Origin.(*outgoing)
+	if fail := o.gate.Enter(); fail != nil {
+		return nil, fail.Err()
+	}
+	defer o.gate.Leave()
+
 	end, isBounded := ctx.Deadline()
 	if !isBounded || end.After(o.limit) {
 		end = o.limit
@@ -107,7 +114,7 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 	switch {
 	case fail == nil:
 		reply, fail = d.send(ctx, o)
-	case o.wasPassedOn():
+	case o.passedOn:
 		fail.Outcome = guarantee.MaybeExecuted
 	}
 
@@ -122,30 +129,12 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 // numberOnce numbers a call when the interceptors first pass it on. So they see an early refusal like any other, and can repeat the call.
 // All their repeats have one ID.
 func (d *Dispatcher) numberOnce(ctx context.Context, o *outgoing) *rpc.Failure {
-	o.numbering.Lock()
-	defer o.numbering.Unlock()
 	if o.passedOn {
 		return nil
 	}
-	select {
-	case <-o.ended: // the caller may have got the outcome NotExecuted, and nobody would finish the number
-		return o.passedOnTooLate()
-	default:
-	}
-
 	fail := d.number(ctx, o)
 	o.passedOn = fail == nil
 	return fail
-}
-
-func (o *outgoing) wasPassedOn() bool {
-	o.numbering.Lock()
-	defer o.numbering.Unlock()
-	return o.passedOn
-}
-
-func (o *outgoing) passedOnTooLate() *rpc.Failure {
-	return rpc.Refuse(connect.CodeInternal, "an outbound interceptor had returned before its call of %s was sent: wait for next", o.Method.Path())
 }
 
 // takeChanges checks the request and the headers that the interceptors pass on, and gives them to the call. prepared are the headers that

@@ -268,8 +268,6 @@ func (d *Dispatcher) awaitNumber(ctx context.Context, o *outgoing, room <-chan s
 		return fail
 	case <-room:
 		return nil
-	case <-o.ended:
-		return o.passedOnTooLate()
 	case <-ctx.Done():
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "while too many calls to this actor were outstanding")
 	}

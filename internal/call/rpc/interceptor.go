@@ -5,6 +5,7 @@ import (
 	"maps"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
@@ -53,8 +54,8 @@ func (i Info) headers() map[string]string {
 type Invoker func(ctx context.Context, call Info, req proto.Message) (proto.Message, error)
 
 // Interceptor wraps every call that a node makes (WithOutbound), or every turn that it runs (WithInbound). It may
-// change the context and the request, and may return without a call of next. It may call next several times, but not
-// concurrently. The reply is nil for one-way methods and for streams.
+// change the context and the request, and may return without a call of next. It may call next several times, see
+// Gate. The reply is nil for one-way methods and for streams.
 type Interceptor func(next Invoker) Invoker
 
 // Chain returns last wrapped by the interceptors, with the first one outermost. It returns nil without interceptors,
@@ -67,4 +68,32 @@ func Chain(interceptors []Interceptor, last Invoker) Invoker {
 		last = interceptors[i](last)
 	}
 	return last
+}
+
+// A Gate guards the innermost invoker of one call, because an interceptor may call next from other goroutines. These calls run one at a
+// time, and none outlives the interceptors. So they need no other lock, and the result of the call covers all of them.
+type Gate chan struct{}
+
+// NewGate returns an open gate.
+func NewGate() Gate {
+	g := make(Gate, 1)
+	g.Leave()
+	return g
+}
+
+// Enter waits for the end of a running call of next. It returns a failure if the gate is closed.
+func (g Gate) Enter() *Failure {
+	if _, isOpen := <-g; !isOpen {
+		return Refuse(connect.CodeInternal, "an interceptor called next after it had returned, so nothing was executed: wait for next")
+	}
+	return nil
+}
+
+// Leave follows a successful Enter.
+func (g Gate) Leave() { g <- struct{}{} }
+
+// Close waits for the end of a running call of next, and refuses later ones.
+func (g Gate) Close() {
+	<-g
+	close(g)
 }

@@ -2,6 +2,8 @@ package interactions
 
 import (
 	"context"
+	"errors"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -219,4 +221,58 @@ func TestFailedHandlerIsRolledBackBehindInterceptor(t *testing.T) {
 			}, cajun.WithInbound(around(interceptor)))
 		}
 	}
+}
+
+// TestHandlerRunsOnceInItsTurn has inbound interceptors that would let a handler change the state twice, or after its turn.
+func TestHandlerRunsOnceInItsTurn(t *testing.T) {
+	repeat := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error) {
+		_, _ = next(ctx)
+		return next(ctx)
+	})
+	run(t, "repeat", 1, func(w *world) {
+		w.do("b", add(1))
+		w.want("b", 1, "")
+	}, cajun.WithInbound(repeat))
+
+	for name, delay := range map[string]time.Duration{"next still runs": 0, "next begins late": 2 * time.Second} {
+		var late sync.WaitGroup
+		giveUp := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error) {
+			late.Go(func() {
+				time.Sleep(delay)
+				_, _ = next(ctx)
+			})
+			time.Sleep(time.Second)
+			return nil, errPlanned
+		})
+		run(t, name, 1, func(w *world) {
+			var isOver atomic.Bool
+			addLate := func(ctx context.Context, c *cell) error {
+				time.Sleep(3 * time.Second)
+				if isOver.Load() {
+					w.t.Error("the handler runs after its turn")
+				}
+				return add(1)(ctx, c)
+			}
+			if err := w.try(w.ctx, "b", addLate); err == nil {
+				w.t.Error("the call succeeds")
+			}
+			isOver.Store(true)
+			late.Wait()
+			w.want("b", 0, "")
+		}, cajun.WithInbound(giveUp))
+	}
+}
+
+// TestEarlierErrorOfInterceptorHidesNoAttempt returns the error of an attempt that was not executed, although a later one was.
+func TestEarlierErrorOfInterceptorHidesNoAttempt(t *testing.T) {
+	joinErrors := around(func(ctx context.Context, next func(context.Context) (proto.Message, error)) (proto.Message, error) {
+		_, refused := next(cajun.WithHeader(ctx, "\xff", "invalid"))
+		_, failed := next(ctx)
+		return nil, errors.Join(refused, failed)
+	})
+	run(t, "", 1, func(w *world) {
+		if err := w.try(w.ctx, "b", fail); err == nil || cajun.OutcomeOf(err) == guarantee.NotExecuted {
+			w.t.Errorf("the call returns %v", err)
+		}
+	}, cajun.WithOutbound(joinErrors))
 }
