@@ -226,7 +226,15 @@ func TestLostSessionDropsEverything(t *testing.T) {
 		a.onDrain = func(ctx context.Context, _ state.Shard) { <-ctx.Done() }
 		c.move(slow, b)
 		synctest.Wait()
+
+		// A live node that is removed serves until it notices that. So the claims of the other node wait until then.
+		noticed := make(chan struct{})
+		b.store.hook(func(ctx context.Context, txn metadata.Txn, commit commitFunc) (metadata.Result, error) {
+			<-noticed
+			return commit(ctx, txn)
+		})
 		removeMember(c, a)
+		close(noticed)
 		synctest.Wait()
 		if n := len(a.manager.Owned()); n > 0 {
 			t.Errorf("%d shards are served after the session was lost", n)
