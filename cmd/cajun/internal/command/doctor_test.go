@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"net/http/httptest"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -42,7 +43,9 @@ func TestDoctorComparesStates(t *testing.T) {
 
 func TestDoctor(t *testing.T) {
 	t.Chdir("../../../..")
-	if code, stdout, stderr := run(t, "doctor"); code != 0 || !strings.HasPrefix(stdout, "no problems found") || stderr != "" {
+	// Tests and benchmarks need actors with the default level.
+	ofTests := regexp.MustCompile(`(?m)^(internal/test|gateway/internal|bench)/\S+ warning: \w+ has no delivery level.*\n  .*\n`)
+	if code, stdout, stderr := run(t, "doctor"); code != 0 || !strings.HasPrefix(ofTests.ReplaceAllString(stdout, ""), "no problems found") || stderr != "" {
 		t.Errorf("in this repository: exit code %d, %q, %q", code, stdout, stderr)
 	}
 	t.Chdir(t.TempDir())
