@@ -83,8 +83,22 @@ func add(names map[string]bool, spec ast.Spec) {
 	}
 }
 
+// upgradeSteps returns the breaking changes of the first version in the changelog.
+func upgradeSteps(t *testing.T, root string) string {
+	t.Helper()
+	changelog, err := os.ReadFile(filepath.Join(root, "CHANGELOG.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, rest, _ := strings.Cut(string(changelog), "\n## ")
+	version, _, _ := strings.Cut(rest, "\n## ")
+	_, rest, _ = strings.Cut(version, "\n### Breaking changes\n")
+	steps, _, _ := strings.Cut(rest, "\n### ")
+	return steps
+}
+
 // TestNames checks that the names exist that the text of the pages mentions, such as
-// `gateway.WithTLS` or `Node.Drain`.
+// `gateway.WithTLS` or `Node.Drain`. A name in the manual of the release may be gone if an upgrade step names it.
 func TestNames(t *testing.T) {
 	root := filepath.Join("..", "..", "..", "..")
 	manual := released.Manual(t)
@@ -101,6 +115,7 @@ func TestNames(t *testing.T) {
 			packages[identifier] = exported(t, filepath.Join(root, folder))
 		}
 	}
+	steps := upgradeSteps(t, root)
 	found := 0
 	name := regexp.MustCompile("`(\\w+)\\.([A-Z]\\w*(?:\\.[A-Z]\\w*)?)")
 	for _, page := range append(pages, filepath.Join(manual, "README.md"), filepath.Join(root, "CHANGELOG.md"), filepath.Join(root, "SECURITY.md")) {
@@ -117,7 +132,9 @@ func TestNames(t *testing.T) {
 				continue
 			}
 			found++
-			if !names[match[2]] {
+			isOfRelease := os.Getenv("CAJUN_MANUAL") == "released" && strings.HasPrefix(page, manual)
+			hasUpgradeStep := isOfRelease && strings.Contains(steps, "`"+match[2]+"`")
+			if !names[match[2]] && !hasUpgradeStep {
 				t.Errorf("%s mentions `%s`, which does not exist", page, match[0][1:])
 			}
 		}
