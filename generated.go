@@ -204,7 +204,6 @@ func HostWithState[A any, S proto.Message](kind *Kind, spawn func(*Self, S) (A, 
 	h := hosting(kind, handlers)
 	h.State = rpc.TypeOf[S]()
 	if spawn != nil {
-		h.Aliases = actor.NewAliases(h.Kind, h.State)
 		h.Spawn = func(self engine.Self, state proto.Message) (any, error) { return spawn(&Self{self}, state.(S)) }
 	}
 	return optionFunc(func(c *config) { c.Hosts = append(c.Hosts, h) })

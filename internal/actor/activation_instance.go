@@ -106,7 +106,6 @@ func (a *activation) deactivate() {
 	a.endContext(a.departureEnd())
 
 	if a.durable != nil {
-		a.durable.noteLink()
 		a.durable.warnOfSplitHook()
 	}
 	a.undoReadsForHook()

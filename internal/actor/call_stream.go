@@ -126,7 +126,7 @@ func (a *activation) carryStreams(old any) {
 		return
 	}
 
-	carried := a.shard.kind.aliases().Carry(old, a.actor, streamOwner{a})
+	carried := a.shard.kind.carrier.Carry(old, a.actor, streamOwner{a})
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	for p := range a.streams {

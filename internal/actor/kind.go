@@ -15,7 +15,8 @@ import (
 	"google.golang.org/protobuf/reflect/protodesc"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/actor/alias"
+	"github.com/cajun-go/cajun/internal/actor/carry"
+	"github.com/cajun-go/cajun/internal/actor/emptymaps"
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -43,8 +44,12 @@ type Hosted struct {
 	// collections is empty for kinds without collections.
 	collections collection.Specs
 	featureSet
-	// aliases inspects the instances. It is nil for kinds without state.
-	aliases func() *alias.Finder
+	// keepsInstances is true if the kind has the option UNDO_KEEP.
+	keepsInstances bool
+	// maps says where the states have maps. It is nil for kinds without state.
+	maps func() *emptymaps.Layout
+	// carrier passes the readers of topics to the successor of an instance.
+	carrier carry.Carrier
 	// handlerReplay is nil unless a test runs the handlers twice.
 	handlerReplay *HandlerReplay
 	// hasWriteBehind is true if a method has the option store_within.
@@ -55,8 +60,8 @@ type Hosted struct {
 	canNest func() bool
 	burst   burst
 	flood   flood
-	// hasGrown is true after the warning about a large state, and hasLink after that of noteLink.
-	hasGrown, hasLink atomic.Bool
+	// hasGrown is true after the warning about a large state.
+	hasGrown atomic.Bool
 	// features computes the result of Features once.
 	features func() []string
 	// taskMethod is the method of requests that call no method of the kind, such as a request to

@@ -19,7 +19,7 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
-	"github.com/cajun-go/cajun/internal/actor/alias"
+	"github.com/cajun-go/cajun/internal/actor/emptymaps"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -36,8 +36,6 @@ type Host struct {
 	// Spawn returns a new actor that the node activates. Its arguments are the actor's Self and its
 	// stored state, which is nil without State.
 	Spawn func(Instance, proto.Message) (any, error)
-	// Aliases is the result of NewAliases, or nil without State. The nodes that share a Host share what it learns.
-	Aliases Aliases
 	// State returns the type of the state. It is nil for actors without state.
 	State     func() protoreflect.MessageType
 	Handlers  []Handler
@@ -48,21 +46,10 @@ type Host struct {
 	ComparesReads bool
 }
 
-// Aliases returns an *alias.Finder. It hides that type from the programs that keep a Host, see "Compile time" in
-// docs/architecture.md.
-type Aliases func() any
-
-// NewAliases returns Host.Aliases.
-//
-//go:noinline
-func NewAliases(kind *rpc.Kind, state func() protoreflect.MessageType) Aliases {
-	return sync.OnceValue(func() any {
-		var options *cajunv1.Actor
-		if service, ok := kind.Service(); ok {
-			options = rpc.OptionsOf(service)
-		}
-		return alias.NewFinder(state().New().Interface(), options.GetUndo())
-	})
+// keepsInstances reports whether the kind has the option UNDO_KEEP.
+func (h *Host) keepsInstances() bool {
+	service, ok := h.Kind.Service()
+	return ok && h.State != nil && rpc.OptionsOf(service).GetUndo() == cajunv1.Undo_UNDO_KEEP
 }
 
 // Check returns an error if a node cannot host the kind. hasState is true if the node has a state
@@ -76,6 +63,11 @@ func (h *Host) Check(hasState bool) error {
 	}
 	if err := checkHook(h.Kind.Name, h.Actor, "OnUndo", reflect.TypeFor[undoer]()); err != nil {
 		return err
+	}
+	if h.keepsInstances() && !h.Actor.Implements(reflect.TypeFor[undoer]()) {
+		return fmt.Errorf("cajun: %s has the option UNDO_KEEP, and its actor type %v has no method OnUndo, so writes through its fields "+
+			"could be lost after a rollback: add OnUndo(context.Context) error, which reassigns each field that points into the state "+
+			"or is derived from it, or remove the option", h.Kind.Name, h.Actor)
 	}
 
 	if _, err := fieldEntries(h.Kind.Indexes); err != nil {
@@ -184,7 +176,8 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 	var stateType protoreflect.MessageType
 	if state := host.State; state != nil {
 		k.newState = func() proto.Message { return state().New().Interface() }
-		k.aliases = func() *alias.Finder { return host.Aliases().(*alias.Finder) }
+		k.keepsInstances = host.keepsInstances()
+		k.maps = sync.OnceValue(func() *emptymaps.Layout { return emptymaps.NewLayout(k.newState()) })
 		k.index = indexEntries(host.Kind.Indexes)
 		for _, x := range host.Kind.Indexes {
 			if x.IsUnique() {

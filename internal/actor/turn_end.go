@@ -278,9 +278,6 @@ func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable 
 		return nil, false, rpc.Unstorable(connect.CodeInternal, "the actor's state cannot be encoded, and the turn is undone: %v", err)
 	case !c.method.spec.Options.NoSideEffects:
 		a.noteSize(after)
-		if d.watch.IsLinkDue() {
-			d.noteLink()
-		}
 		return after, true, nil
 	}
 

@@ -8,7 +8,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/internal/actor/alias"
+	"github.com/cajun-go/cajun/internal/actor/emptymaps"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
@@ -24,10 +24,9 @@ import (
 //
 // Then the instance of each actor has to fit its state again:
 //
-//  1. durable.restore decodes the earlier state. Before that, it asks package alias whether the instance refers to the old memory.
-//     If the kind has the option undo, that is the answer.
+//  1. durable.restore decodes the earlier state into new memory, and notes what the instance needs.
 //  2. The next turn calls renew. So no code of the program runs in the middle of an undo, and several undos cost one renewal.
-//  3. An instance without aliases stays, and OnUndo runs. Otherwise the constructor makes another one, see replace.
+//  3. With UNDO_KEEP, the instance stays, and OnUndo runs. Otherwise the constructor makes another one, see replace.
 
 // undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
 func (a *activation) undoTurn(e *effects) {
@@ -67,8 +66,9 @@ func (c *call) undoExitedTurn() *rpc.Failure {
 
 // fitting is what an actor knows about the relation of its instance to its state.
 type fitting struct {
-	watch alias.Watch
-	fit   fit
+	// maps says which maps of the state the activation has left nil.
+	maps emptymaps.Uses
+	fit  fit
 	// isTentative is true if an undo may take back what the activation has done. Then each undo needs another activation.
 	isTentative bool
 	// uncompared has the reads that have run since the state was last equal to base. See turn_read.go.
@@ -81,7 +81,7 @@ type fit uint8
 const (
 	fits   fit = iota
 	undone     // OnUndo, because an undo has restored the state
-	stale      // a successor, because it also refers to memory that has left the state
+	stale      // a successor, because it may refer to memory that has left the state
 )
 
 // rollback restores the state before the turn.
@@ -109,37 +109,14 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 		s.Undo(a.self.Kind(), a.self.key)
 	}
 
-	finder := a.shard.kind.aliases()
-	if d.fit == stale || d.isTentative || finder.Refers(&d.watch, a.actor, d.state) {
-		d.fit = stale
-	} else {
+	// Only another activation brings back what an undo has taken from a tentative one.
+	mayStay := a.shard.kind.keepsInstances && !d.isTentative && d.fit != stale
+	if mayStay {
 		d.fit = undone
+	} else {
+		d.fit = stale
 	}
-	if isChanged || d.fit == stale {
-		d.noteLink()
-	}
-	return finder.KeepMaps(&d.watch, d.state, decode)
-}
-
-// noteLink warns once for each kind if a state has one message in two places. Each decoding makes two of it, so what later handlers
-// store depends on errors, evictions and moves. A refusal would break the programs that never change such a message.
-func (d *durable) noteLink() {
-	a := d.activation
-	k := a.shard.kind
-	if d.state == nil || k.hasLink.Load() {
-		return
-	}
-	fields := k.aliases().Link(&d.watch, d.state)
-	if fields == "" {
-		return
-	}
-
-	hasWarned := k.hasLink.Swap(true)
-	if !hasWarned {
-		a.shard.node.Logger.Warn("a state has one message, list or map in two places; after a rollback or a new activation they are two, and "+
-			"a change reaches only one of them: keep an index or a key in one place, or a copy from proto.Clone",
-			"kind", a.self.Kind(), "fields", fields)
-	}
+	return a.shard.kind.maps().Keep(d.maps, d.state, decode)
 }
 
 // undoAfterError undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
@@ -164,9 +141,6 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 		return nil
 	case d.fit != fits:
 		fail = a.renew(c)
-	case !d.skipsComparison(c):
-		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
-		return nil
 	}
 
 	if d := a.durable; fail == nil && d != nil && d.skipsComparison(c) {
@@ -178,17 +152,6 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 // renew makes the instance fit the state after an undo, for the call c. After a failure, the actor has left memory.
 func (a *activation) renew(c *call) (fail *rpc.Failure) {
 	d := a.durable
-	if a.shard.kind.aliases().Keeps() {
-		d.fit = undone
-		if d.isTentative {
-			d.fit = stale // only another activation brings back what the undo has taken from the first one
-		}
-	}
-	if _, hasHook := a.actor.(undoer); !hasHook && d.fit != stale {
-		d.fit = fits
-		return nil
-	}
-
 	a.shard.node.workers.Yield(a) // the hooks may be slow
 	returned := false
 	defer func() {
@@ -208,7 +171,6 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 	}
 	switch {
 	case isRenewed:
-		a.shard.kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
 	case a.actor == nil: // OnUndo was abandoned
 		fail = a.activate(c)
 	default:
@@ -263,7 +225,6 @@ func (a *activation) replace(c *call) *rpc.Failure {
 		joined = c
 	}
 
-	kind.aliases().Retire(a.self.key, old, d.state)
 	a.endContext(endRolledBack)
 	a.runPassivator(mode, joined)
 	isAbandoned := a.actor == nil // the hook still uses the old instance, and the streams have ended
@@ -287,7 +248,6 @@ func (a *activation) replace(c *call) *rpc.Failure {
 		a.dropMemory()
 		return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))
 	}
-	kind.aliases().BeforeTurn(&d.watch, a.actor, d.state)
 	if !isAbandoned {
 		a.carryStreams(old)
 	}
@@ -309,9 +269,7 @@ func (d *durable) adopt() *rpc.Failure {
 		a.dropMemory()
 		return fail
 	}
-	finder := a.shard.kind.aliases()
-	d.fitting = fitting{watch: finder.Watch(a.self.key, a.actor, d.state), isTentative: a.lock != nil && !bytes.Equal(before, d.base)}
-	finder.BeforeTurn(&d.watch, a.actor, d.state) // with what this instance has taught
+	d.fitting = fitting{maps: a.shard.kind.maps().Uses(d.state), isTentative: a.lock != nil && !bytes.Equal(before, d.base)}
 	return nil
 }
 

@@ -81,7 +81,6 @@ func newRelease(t *testing.T, source string, handle handling) *release {
 		r.kind.Indexes = append(r.kind.Indexes, rpc.Index{Name: name, Fields: fields})
 	}
 	h := engine.Host{Host: actor.Host{Kind: r.kind, Actor: reflect.TypeFor[*instance](), State: rpc.FixedType(dynamicpb.NewMessageType(r.state))}}
-	h.Aliases = actor.NewAliases(r.kind, h.State)
 	h.Spawn = func(self engine.Self, state proto.Message) (any, error) {
 		return &instance{self.Self, state.ProtoReflect(), self.Collection(r.rows, 1), r}, nil
 	}

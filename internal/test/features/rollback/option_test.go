@@ -3,6 +3,7 @@ package rollback
 import (
 	"context"
 	"fmt"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -17,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
-const search, renew, keep = cajunv1.Undo_UNDO_UNSPECIFIED, cajunv1.Undo_UNDO_RENEW, cajunv1.Undo_UNDO_KEEP
+const unset, renew, keep = cajunv1.Undo_UNDO_UNSPECIFIED, cajunv1.Undo_UNDO_RENEW, cajunv1.Undo_UNDO_KEEP
 
 // declaring returns a kind whose proto file has the option undo.
 func declaring(t testing.TB, undo cajunv1.Undo) *cajun.Kind {
@@ -31,13 +32,13 @@ func declaring(t testing.TB, undo cajunv1.Undo) *cajun.Kind {
 	return &cajun.Kind{Schema: &file}
 }
 
-// TestRenewNeedsNoSearch keeps a map of the state where no search can find it.
-func TestRenewNeedsNoSearch(t *testing.T) {
+// TestDefaultLosesNoWrite keeps a map of the state outside of the instance.
+func TestDefaultLosesNoWrite(t *testing.T) {
 	for name, undo := range undos() {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				var hidden tally
-				s := openKind(t, declaring(t, renew), 2, func(a *tally) {
+				s := openKind(t, declaring(t, unset), 2, func(a *tally) {
 					if a.self.Key() == "a" {
 						hidden.field = a.state.Fields
 					}
@@ -79,6 +80,19 @@ func TestKeepKeepsAnInstanceWithAliases(t *testing.T) {
 	}
 }
 
+func TestKeepNeedsOnUndo(t *testing.T) {
+	kind := declaring(t, keep)
+	kind.Name = "test.Tally"
+	host := cajun.HostWithState(kind, func(*cajun.Self, *counts) (*tally, error) { return new(tally), nil })
+	node, err := cajun.Start(t.Context(), host)
+	if err == nil {
+		_ = node.Close()
+	}
+	if err == nil || !strings.Contains(err.Error(), "has no method OnUndo") {
+		t.Errorf("the start returns %v", err)
+	}
+}
+
 // BenchmarkBusyUndo has 32 callers of one actor, a share of whose calls fail after a change. The values of the option take turns, so
 // that other work on the machine slows them alike.
 //
@@ -88,10 +102,10 @@ func BenchmarkBusyUndo(b *testing.B) {
 	for _, entries := range []int{1, 100} {
 		for _, percent := range []int{0, 10, 100} {
 			b.Run(fmt.Sprintf("bytes=%d/undone=%d%%", entries*100, percent), func(b *testing.B) {
-				var shops [3]*shop
-				var took [3]time.Duration
-				for i, undo := range []cajunv1.Undo{search, renew, keep} {
-					shops[i] = openKind(b, declaring(b, undo), 1, plain, asInProduction())
+				var shops [2]*shop
+				var took [2]time.Duration
+				for i, undo := range []cajunv1.Undo{renew, keep} {
+					shops[i] = openKind(b, declaring(b, undo), 1, func(*mending) {}, asInProduction())
 					shops[i].expect("a", fmt.Sprintf("pad:%d runs", entries), "1")
 				}
 				for b.Loop() {
@@ -102,7 +116,7 @@ func BenchmarkBusyUndo(b *testing.B) {
 					}
 				}
 				b.ReportMetric(0, "ns/op")
-				for i, name := range []string{"search", "renew", "keep"} {
+				for i, name := range []string{"renew", "keep"} {
 					b.ReportMetric(float64(took[i].Microseconds())/float64(b.N*callers*calls), name+"-µs/call")
 				}
 			})

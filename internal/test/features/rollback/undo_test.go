@@ -20,6 +20,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -246,8 +247,8 @@ func TestWritesAfterEachSortOfUndoAreStored(t *testing.T) {
 						}
 						break
 					}
-					if reply, _ := s.do.Call(t.Context(), s.pid("a"), wrapperspb.String("runs")); fields == "root" && reply.GetValue() != "4" {
-						t.Errorf("the instance has run %s handlers, so it has not stayed", reply.GetValue())
+					if reply, _ := s.do.Call(t.Context(), s.pid("a"), wrapperspb.String("runs")); reply.GetValue() != "2" {
+						t.Errorf("the instance has run %s handlers, so it has stayed", reply.GetValue())
 					}
 				})
 			})
@@ -259,13 +260,17 @@ func TestOnUndoRenewsDerivedFields(t *testing.T) {
 	for name, undo := range undos() {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				s := open(t, 1, func(*summing) {})
+				s := openKind(t, declaring(t, keep), 1, func(*summing) {})
 				s.expect("a", "before sum", "1")
 				undo(t.Context(), s)
 				s.expect("a", "after sum", "2")
 				s.expect("a", "runs", "4")
-				s.expect("a", "alias undone fail", "refused")
-				s.expect("a", "sum", "2") // the hook also runs for a new instance
+
+				s = open(t, 1, func(*summing) {})
+				s.expect("a", "before sum", "1")
+				undo(t.Context(), s)
+				s.expect("a", "after sum", "2") // the hook also runs for a new instance
+				s.expect("a", "runs", "2")
 			})
 		})
 	}
@@ -278,7 +283,7 @@ func TestFailedOnUndoCreatesTheActorAgain(t *testing.T) {
 		"change": func(a *tally) error { a.add("hook"); return nil },
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := open(t, 1, func(a *summing) {
+			s := openKind(t, declaring(t, keep), 1, func(a *summing) {
 				if a.shop.made.Load() == 1 {
 					a.fault = fault
 				}
@@ -289,7 +294,7 @@ func TestFailedOnUndoCreatesTheActorAgain(t *testing.T) {
 			s.expect("a", "", "map[before:1]")
 		})
 	}
-	s := open(t, 1, func(a *summing) { a.fault = func(*tally) error { return errors.New("broken") } })
+	s := openKind(t, declaring(t, keep), 1, func(a *summing) { a.fault = func(*tally) error { return errors.New("broken") } })
 	s.expect("a", "undone fail", "refused")
 	if _, err := s.once.Call(t.Context(), s.pid("a"), wrapperspb.String("lost")); cajun.OutcomeOf(err) != guarantee.NotExecuted {
 		t.Errorf("the call after two failures of the hook returns %v", err)
@@ -353,7 +358,7 @@ func TestReplacementIsAPassivationAndAnActivation(t *testing.T) {
 	}
 }
 
-// TestUndoneActivationIsDoneAgain has a successor without aliases, whose change of the state goes with the transaction.
+// TestUndoneActivationIsDoneAgain has a successor whose change of the state goes with the transaction.
 func TestUndoneActivationIsDoneAgain(t *testing.T) {
 	for _, undo := range []string{"alias,fail", "panic"} {
 		bubble.Test(t, func(t *testing.T) {
@@ -428,9 +433,9 @@ func TestCollisionsLoseNoWrites(t *testing.T) {
 
 // TestRefusedCommitLosesNoWrites changes an actor on another node after a has read it. Only the state store notices that.
 func TestRefusedCommitLosesNoWrites(t *testing.T) {
-	for replacements, construct := range []func(*tally){plain, aliasing} {
+	for replacements, undo := range []cajunv1.Undo{keep, renew} {
 		bubble.Test(t, func(t *testing.T) {
-			s := open(t, 4, construct)
+			s := openKind(t, declaring(t, undo), 4, func(a *mending) { aliasing(&a.tally) })
 			other := ""
 			s.expect("a", "", "map[]")
 			for i := 0; other == "" || s.Owner(s.pid(other)) == s.Owner(s.pid("a")); i++ {
@@ -471,10 +476,10 @@ func TestPanicLosesNoWrites(t *testing.T) {
 }
 
 func BenchmarkUndo(b *testing.B) {
-	for _, fields := range []string{"root", "alias"} {
+	for _, undo := range []cajunv1.Undo{renew, keep} {
 		for _, words := range []string{"x runs", "x fail"} {
-			b.Run(fields+"/"+words, func(b *testing.B) {
-				s := open(b, 1, map[string]func(*tally){"root": plain, "alias": aliasing}[fields])
+			b.Run(undo.String()+"/"+words, func(b *testing.B) {
+				s := openKind(b, declaring(b, undo), 1, func(*mending) {})
 				s.expect("a", "a b c d e f g h i j runs", "1")
 				pid := cajun.NewPid(s.Node(0), s.kind, "a")
 				req := wrapperspb.String(words)

@@ -21,11 +21,9 @@ const (
 // reachIntoGo lists the files that programs can link and that use these ways. Read them before you support a new version of Go.
 // An addition needs a reason, and must not make a result depend on a guess.
 var reachIntoGo = map[string][]string{
-	// A rollback finds the fields of an actor that point into its state. UNDO_RENEW does not need that.
-	"internal/actor/alias/carry.go": {memory},
-	"internal/actor/alias/learn.go": {memory},
-	"internal/actor/alias/shape.go": {memory},
-	"internal/actor/alias/walk.go":  {memory},
+	// After a rollback, topics pass their readers on, and empty maps are made again. Both may be in unexported fields.
+	"internal/actor/carry/carry.go":         {memory},
+	"internal/actor/emptymaps/emptymaps.go": {memory},
 
 	// The results and errors of steps are stored with their private fields.
 	"internal/task/process/cause_value.go": {memory},

@@ -1,9 +1,13 @@
-package alias
+// Package carry passes the readers of topics from an instance of an actor to its successor after a rollback, so that their streams
+// stay open.
+package carry
 
 import (
 	"reflect"
 	"runtime"
 	"sync"
+	"sync/atomic"
+	"unsafe"
 
 	"github.com/cajun-go/cajun/internal/call/stream"
 )
@@ -20,8 +24,8 @@ type Carried struct {
 // nothing at this place, it gets the topic itself. If that is impossible, the readers get an error if they are streams of owner.
 //
 // Carry does not enter memory that both instances share, so it reads no dependencies.
-func (f *Finder) Carry(old, next any, owner stream.Owner) Carried {
-	c := carrying{Finder: f, owner: owner, Carried: Carried{IsComplete: true}, seen: make(map[visit]struct{})}
+func (carrier *Carrier) Carry(old, next any, owner stream.Owner) Carried {
+	c := carrying{Carrier: carrier, owner: owner, Carried: Carried{IsComplete: true}, seen: make(map[visit]struct{})}
 	c.home = reflect.Indirect(reflect.ValueOf(old)).Type().PkgPath()
 	c.carry(reflect.ValueOf(&old).Elem(), reflect.ValueOf(&next).Elem())
 	return c.Carried
@@ -31,7 +35,7 @@ func (f *Finder) Carry(old, next any, owner stream.Owner) Carried {
 const maxCarrySteps = 1 << 19
 
 type carrying struct {
-	*Finder
+	*Carrier
 	Carried
 	owner stream.Owner
 	// home is the package of the actor's type.
@@ -40,10 +44,17 @@ type carrying struct {
 	steps int
 }
 
+// visit is a value that Carry has entered.
+type visit struct {
+	address uintptr
+	shape   *shape
+}
+
 // carry passes the readers in old to next. Both have an address. next is not valid if the successor has no place for them.
 func (c *carrying) carry(old, next reflect.Value) {
 	s := c.shapeOf(old.Type())
-	if (!s.hasTopics && !s.hasChannels && (!s.opens || !next.IsValid())) || isMessage(s.Type) {
+	mayHideTopics := s.isDynamic && next.IsValid()
+	if !s.hasTopics && !s.hasChannels && !mayHideTopics {
 		return
 	}
 	c.steps++
@@ -62,7 +73,6 @@ func (c *carrying) carry(old, next reflect.Value) {
 		old.Addr().Interface().(*stream.Topic).End(c.owner)
 	case s.form == formSyncMap:
 		c.syncMap(old.Addr().Interface().(*sync.Map), next.Addr().Interface().(*sync.Map))
-	case s.form != formPlain, s.kind == reflect.Func, s.kind == reflect.UnsafePointer:
 	case s.kind == reflect.Struct:
 		c.fields(s, old, next)
 	case s.kind == reflect.Array:
@@ -83,7 +93,7 @@ func (c *carrying) reference(s *shape, old, next reflect.Value) {
 		c.HadChannels = true
 	case isMissing && !s.hasTopics:
 		c.HadChannels = c.HadChannels || s.hasChannels
-	case isMissing && next.IsValid() && !s.opens && s.kind == reflect.Pointer:
+	case isMissing && next.IsValid() && !s.mayShareState && s.kind == reflect.Pointer:
 		next.Set(old)
 	case s.kind == reflect.Pointer && s.elem.hasLock && !s.hasTopics && s.elem.PkgPath() != c.home:
 		// The goroutines of a library may use its values, such as a connection that each instance opens.
@@ -98,7 +108,7 @@ func (c *carrying) reference(s *shape, old, next reflect.Value) {
 		c.table(s, old, next)
 	case next.IsValid() && next.Len() == old.Len():
 		c.elements(old, next)
-	case next.IsValid() && !s.opens && next.Len() < old.Len():
+	case next.IsValid() && !s.mayShareState && next.Len() < old.Len():
 		next.Set(reflect.AppendSlice(next, old.Slice(next.Len(), old.Len())))
 		c.elements(old, next)
 	default: // the places of the elements may have changed
@@ -108,7 +118,7 @@ func (c *carrying) reference(s *shape, old, next reflect.Value) {
 
 func (c *carrying) dynamic(old, next reflect.Value) {
 	switch s := c.shapeOf(old.Elem().Type()); {
-	case next.IsValid() && next.IsNil() && s.hasTopics && !s.opens:
+	case next.IsValid() && next.IsNil() && s.hasTopics && !s.mayShareState:
 		next.Set(old)
 	case next.IsValid() && !next.IsNil() && next.Elem().Type() == s.Type:
 		value := addressable(next.Elem())
@@ -140,13 +150,19 @@ func (c *carrying) fields(s *shape, old, next reflect.Value) {
 			to = next.Field(f.index)
 		}
 		if from.Type() != f.Type { // the typed pointer of an atomic.Pointer
-			from = reflect.NewAt(f.Type, copyOf(word(from.Addr().UnsafePointer()))).Elem()
+			from = loadPointer(from, f.Type)
 			if to.IsValid() {
 				to = reflect.NewAt(f.Type, to.Addr().UnsafePointer()).Elem()
 			}
 		}
 		c.carry(from, to)
 	}
+}
+
+// loadPointer returns a copy of the pointer in an atomic.Pointer, with its declared type.
+func loadPointer(field reflect.Value, declared reflect.Type) reflect.Value {
+	pointer := atomic.LoadPointer((*unsafe.Pointer)(field.Addr().UnsafePointer()))
+	return reflect.NewAt(declared, unsafe.Pointer(&pointer)).Elem()
 }
 
 type tryLocker interface {
@@ -181,7 +197,7 @@ func (c *carrying) table(s *shape, old, next reflect.Value) {
 		return
 	}
 	for entry := old.MapRange(); entry.Next() && c.IsComplete; {
-		if !next.IsValid() || s.key.opens { // such a key may point to the old state
+		if !next.IsValid() || s.key.mayShareState { // such a key may point to the old state
 			c.carry(addressable(entry.Value()), reflect.Value{})
 			continue
 		}
@@ -189,7 +205,7 @@ func (c *carrying) table(s *shape, old, next reflect.Value) {
 		present := next.MapIndex(entry.Key())
 		if present.IsValid() {
 			value.Set(present)
-		} else if s.elem.opens && s.elem.kind != reflect.Interface { // half of an entry would mislead the successor
+		} else if s.elem.mayShareState && s.elem.kind != reflect.Interface { // half of an entry would mislead the successor
 			value = reflect.Value{}
 		}
 		c.carry(addressable(entry.Value()), value)

@@ -1,4 +1,4 @@
-package alias_test
+package carry_test
 
 import (
 	"context"
@@ -8,12 +8,14 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/actor/alias"
+	"github.com/cajun-go/cajun/internal/actor/carry"
 )
 
 type (
+	item  = wrapperspb.StringValue
 	topic = cajun.Topic[*item]
 	room  struct {
 		item  *item
@@ -78,7 +80,7 @@ func TestReadersFollowTheirTopics(t *testing.T) {
 		readers[name] = firstEvent(t, place(old))
 	}
 	orphan := firstEvent(t, &old.rooms["lazy"].topic)
-	if c := alias.NewFinder(newFile(), 0).Carry(old, next, nil); !c.IsComplete || c.HadChannels {
+	if c := new(carry.Carrier).Carry(old, next, nil); !c.IsComplete || c.HadChannels {
 		t.Fatalf("the result is %+v", c)
 	}
 	for name, place := range places {
@@ -91,11 +93,36 @@ func TestReadersFollowTheirTopics(t *testing.T) {
 	}
 }
 
+type holder[T any] struct{ value T }
+
+func hold[T any](value T) *holder[T] { return &holder[T]{value} }
+
+func TestSuccessorInheritsNoPartOfTheOldState(t *testing.T) {
+	inherits(t, "a name", "text", true)
+	inherits(t, "a message", new(item), false)
+	inherits(t, "a field", new(int64), false)
+	inherits(t, "a list", []string{"a"}, false)
+	inherits(t, "a map", map[string]int64{}, false)
+	inherits(t, "a closure", func() {}, false)
+}
+
+// inherits checks whether a successor gets a helper that has a topic and this value.
+func inherits[T any](t *testing.T, name string, value T, want bool) {
+	type helper struct {
+		value T
+		topic topic
+	}
+	next := hold[*helper](nil)
+	new(carry.Carrier).Carry(hold(&helper{value: value}), next, nil)
+	if got := next.value != nil; got != want {
+		t.Errorf("a helper with %s: inherited is %v", name, got)
+	}
+}
+
 func TestCarryReportsWhatItLeaves(t *testing.T) {
-	s := newFile()
 	shared := make(chan int)
-	f := alias.NewFinder(s, 0)
-	if f.Carry(hold(s, shared), hold(s, shared), nil).HadChannels || !f.Carry(hold(s, []chan int{shared}), hold[[]chan int](s, nil), nil).HadChannels {
+	f := new(carry.Carrier)
+	if f.Carry(hold(shared), hold(shared), nil).HadChannels || !f.Carry(hold([]chan int{shared}), hold[[]chan int](nil), nil).HadChannels {
 		t.Error("only channels that the successor lacks must be reported")
 	}
 	busy := newStation()

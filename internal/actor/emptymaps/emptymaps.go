@@ -1,4 +1,6 @@
-package alias
+// Package emptymaps keeps the empty maps of a state across a rollback. Decoding leaves them nil, so a handler or a hook that relies on a
+// map from the constructor would panic.
+package emptymaps
 
 import (
 	"reflect"
@@ -15,12 +17,15 @@ const (
 	mapFilled
 )
 
-// mapUses returns the use of each map field in a state.
-func (l *layout) mapUses(state proto.Message) []mapUse {
+// Uses has the use of each map field in a state.
+type Uses []mapUse
+
+// Uses returns how a state uses its map fields.
+func (l *Layout) Uses(state proto.Message) Uses {
 	if l.mapFields == 0 {
 		return nil
 	}
-	uses := make([]mapUse, l.mapFields)
+	uses := make(Uses, l.mapFields)
 	l.root.eachMap(reflect.ValueOf(state).Elem(), 0, func(i int, m reflect.Value) {
 		switch {
 		case m.IsNil():
@@ -34,29 +39,31 @@ func (l *layout) mapUses(state proto.Message) []mapUse {
 	return uses
 }
 
-// KeepMaps calls restore, which may decode the state again. Decoding leaves empty maps nil, so KeepMaps then makes those
+// Keep calls restore, which may decode the state again. Decoding leaves empty maps nil, so Keep then makes those
 // on which the instance relies. A map that the activation has left nil stays nil, because handlers may take that as a sign
 // of the first use. For types of messages that the activation has not seen, the state before restore decides.
-func (f *Finder) KeepMaps(watch *Watch, state proto.Message, restore func() error) error {
-	var present []mapUse
-	for i, use := range watch.maps {
+// activated has the Uses of the state after the activation, and Keep adds to it.
+func (l *Layout) Keep(activated Uses, state proto.Message, restore func() error) error {
+	var present Uses
+	for i, use := range activated {
 		if use == 0 {
 			if present == nil {
-				present = f.mapUses(state)
+				present = l.Uses(state)
 			}
-			watch.maps[i] = present[i] & mapEmpty
+			activated[i] = present[i] & mapEmpty
 		}
 	}
-	if err := restore(); err != nil || watch.maps == nil {
+	if err := restore(); err != nil || activated == nil {
 		return err
 	}
-	f.root.eachMap(reflect.ValueOf(state).Elem(), 0, func(i int, m reflect.Value) {
-		use := watch.maps[i]
+	l.root.eachMap(reflect.ValueOf(state).Elem(), 0, func(i int, m reflect.Value) {
+		use := activated[i]
 		if use == 0 {
 			use = present[i]
 		}
 		if m.IsNil() && (use&mapEmpty != 0 || use&mapNil == 0) {
-			unlocked(m).Set(reflect.MakeMap(m.Type()))
+			// The opaque API of protobuf has unexported fields.
+			reflect.NewAt(m.Type(), m.Addr().UnsafePointer()).Elem().Set(reflect.MakeMap(m.Type()))
 		}
 	})
 	return nil
@@ -84,9 +91,13 @@ func (p *part) eachMap(v reflect.Value, depth int, f func(int, reflect.Value)) {
 		if !v.IsNil() {
 			p.variants[v.Elem().Type()].eachMap(v.Elem(), depth, f)
 		}
-	case reflect.Slice, reflect.Map:
-		if p.elem.hasMaps {
-			anyElement(v, func(e reflect.Value) bool { p.elem.eachMap(e, depth, f); return false })
+	case reflect.Slice:
+		for i := range v.Len() {
+			p.elem.eachMap(v.Index(i), depth, f)
+		}
+	case reflect.Map:
+		for entry := v.MapRange(); p.elem.hasMaps && entry.Next(); {
+			p.elem.eachMap(entry.Value(), depth, f)
 		}
 	}
 }
