@@ -25,7 +25,12 @@ import (
 
 // run calls Run of an account from a web page, with a timeout of one second unless the headers have another one.
 func run(h http.Handler, key, contentType, body string, headers ...string) *http.Response {
-	r := httptest.NewRequest(http.MethodPost, "/actors/"+key+"/lab.v1.Account/Run", strings.NewReader(body))
+	return runAt(h, "lab.v1.Account", key, contentType, body, headers...)
+}
+
+// runAt is run for another kind.
+func runAt(h http.Handler, kind, key, contentType, body string, headers ...string) *http.Response {
+	r := httptest.NewRequest(http.MethodPost, "/actors/"+key+"/"+kind+"/Run", strings.NewReader(body))
 	r.Header = http.Header{"Content-Type": {contentType}, "Connect-Timeout-Ms": {"1000"}, "Grpc-Timeout": {"1000000u"}, "Origin": {"https://shop.example"}}
 	for i := 0; i < len(headers); i += 2 {
 		r.Header.Set(headers[i], headers[i+1])
@@ -79,8 +84,7 @@ func sumOf(t *testing.T, node *cajun.Node, name, text string) (sum int) {
 func TestRefusalBeforeDecoding(t *testing.T) {
 	for _, isRemote := range []bool{false, true} {
 		bubble.Test(t, func(t *testing.T) {
-			c := cajuntest.Start(t, 1, new(dryrun.Lab).Host(), cajun.WithState(dryrun.SlowStore(memstate.New())), cajun.WithLogger(discard()),
-				cajun.WithDelivery(cajun.ExactlyOnce))
+			c := cajuntest.Start(t, 1, new(dryrun.Lab).Host(), cajun.WithState(dryrun.SlowStore(memstate.New())), cajun.WithLogger(discard()))
 			node := c.Node(0)
 			if isRemote {
 				node = c.Client()

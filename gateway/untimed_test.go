@@ -26,7 +26,7 @@ func untimedWorld(t *testing.T, lab *dryrun.Lab, f func(t *testing.T, node *caju
 		t.Run(where, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				c := cajuntest.Start(t, 1, lab.Host(), cajun.WithState(dryrun.SlowStore(memstate.New())), cajun.WithLogger(discard()),
-					cajun.WithDelivery(cajun.ExactlyOnce), cajun.Options(opts...))
+					cajun.Options(opts...))
 				if where == "remote" {
 					f(t, c.Client())
 				} else {
@@ -131,18 +131,18 @@ func TestUntimedBurstToOneActor(t *testing.T) {
 }
 
 // slowCallers returns, for each protocol, a function that calls the script "slow" without a timeout, and reports whether that has succeeded.
-func slowCallers() map[string]func(*testing.T, *cajun.Node) func() bool {
+func slowCallers(kind string) map[string]func(*testing.T, *cajun.Node) func() bool {
 	const request = `{"name": "slow"}`
 	return map[string]func(*testing.T, *cajun.Node) func() bool{
 		"Connect": func(_ *testing.T, node *cajun.Node) func() bool {
 			h := gateway.NewHandler(node)
-			return func() bool { return runUntimed(h, "a", request).StatusCode == http.StatusOK }
+			return func() bool { return runAt(h, kind, "a", "application/json", request, "Connect-Timeout-Ms", "").StatusCode == http.StatusOK }
 		},
 		"gRPC": func(_ *testing.T, node *cajun.Node) func() bool {
 			h := gateway.NewHandler(node)
 			envelope := string([]byte{0, 0, 0, 0, byte(len(request))}) + request
 			return func() bool {
-				r := run(h, "a", "application/grpc+json", envelope, "Grpc-Timeout", "", "Connect-Timeout-Ms", "")
+				r := runAt(h, kind, "a", "application/grpc+json", envelope, "Grpc-Timeout", "", "Connect-Timeout-Ms", "")
 				return r.Trailer.Get("Grpc-Status") == "0"
 			}
 		},
@@ -150,7 +150,7 @@ func slowCallers() map[string]func(*testing.T, *cajun.Node) func() bool {
 			server := servePipes(t, socketHandler(node))
 			return func() bool {
 				s := server.open(t).greet() // on a shared socket, a frame would first wait for the earlier ones
-				s.send(`{"type":"call","id":1,"method":"lab.v1.Account/Run","key":"a","request":` + request + `}`)
+				s.send(`{"type":"call","id":1,"method":"` + kind + `/Run","key":"a","request":` + request + `}`)
 				return s.next().Error.Code == ""
 			}
 		},
@@ -159,11 +159,12 @@ func slowCallers() map[string]func(*testing.T, *cajun.Node) func() bool {
 
 // TestUntimedFloodOfOneActor checks that they wait only for some seconds if further ones keep arriving.
 func TestUntimedFloodOfOneActor(t *testing.T) {
-	for protocol, newCaller := range slowCallers() {
+	for protocol, newCaller := range slowCallers("lab.v1.Kiosk") {
 		t.Run(protocol, func(t *testing.T) {
-			untimedWorld(t, slowLab(), func(t *testing.T, node *cajun.Node) {
+			lab := slowLab()
+			untimedWorld(t, lab, func(t *testing.T, node *cajun.Node) {
 				floodOneActor(t, newCaller(t, node))
-			}, cajun.WithDelivery(cajun.AtMostOnce))
+			}, lab.HostKiosk())
 		})
 	}
 }

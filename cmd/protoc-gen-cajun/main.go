@@ -1,8 +1,7 @@
 // protoc-gen-cajun is a plugin for buf and protoc. It generates code for every protobuf service
 // with the option (cajun.v1.durable_actor) or (cajun.v1.actor): an interface that the actor
-// implements, an option that hosts the actor, and a Pid type that calls it. It warns of each method
-// that can change a state and declares no delivery guarantee, and of each workflow of a durable_actor
-// that has no version.
+// implements, an option that hosts the actor, and a Pid type that calls it. It warns of each
+// workflow without a version in an actor with a state or a durable_actor.
 //
 // The code goes into a package below the package of the messages. For example, the actors of
 // bank/v1/bank.proto, whose messages are in package bankv1, are in bankv1cajun/bank.cajun.go. So

@@ -20,7 +20,10 @@ func TestDefaults(t *testing.T) {
 		option        protoreflect.ExtensionType
 		written, want *cajunv1.Actor
 	}{
-		"actor has none": {cajunv1.E_Actor, &cajunv1.Actor{State: "S"}, &cajunv1.Actor{State: "S"}},
+		"actor":                 {cajunv1.E_Actor, &cajunv1.Actor{State: "S"}, &cajunv1.Actor{State: "S", Delivery: exactlyOnce, Undo: cajunv1.Undo_UNDO_RENEW}},
+		"actor without a state": {cajunv1.E_Actor, &cajunv1.Actor{}, &cajunv1.Actor{}},
+		"actor with other values": {cajunv1.E_Actor, &cajunv1.Actor{State: "S", Delivery: atMostOnce, Undo: cajunv1.Undo_UNDO_KEEP},
+			&cajunv1.Actor{State: "S", Delivery: atMostOnce, Undo: cajunv1.Undo_UNDO_KEEP}},
 		"durable": {cajunv1.E_DurableActor, &cajunv1.Actor{State: "S", Internal: true},
 			&cajunv1.Actor{State: "S", Internal: true, Delivery: exactlyOnce, Undo: cajunv1.Undo_UNDO_RENEW}},
 		"durable without a state": {cajunv1.E_DurableActor, &cajunv1.Actor{}, &cajunv1.Actor{Delivery: exactlyOnce}},

@@ -704,9 +704,9 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\x04Talk\x12\x15.bench.v1.TalkRequest\x1a\x13.bench.v1.TripState\"\n" +
 	"\xb2\xfd\x1b\x068\x01X\x01`\x01\x127\n" +
 	"\x04Show\x12\x15.bench.v1.ShowRequest\x1a\x13.bench.v1.TripState\"\x03\x90\x02\x01\x1a\x18\xaa\xfd\x1b\x14\n" +
-	"\x12bench.v1.TripState2W\n" +
-	"\x05Visit\x123\n" +
-	"\x05Merge\x12\x14.bench.v1.VisitState\x1a\x14.bench.v1.VisitState\x1a\x19\xaa\xfd\x1b\x15\n" +
+	"\x12bench.v1.TripState2_\n" +
+	"\x05Visit\x12;\n" +
+	"\x05Merge\x12\x14.bench.v1.VisitState\x1a\x14.bench.v1.VisitState\"\x06\xb2\xfd\x1b\x02\b\x01\x1a\x19\xaa\xfd\x1b\x15\n" +
 	"\x13bench.v1.VisitStateB6Z4github.com/cajun-go/cajun/bench/gen/bench/v1;benchv1b\x06proto3"
 
 var (

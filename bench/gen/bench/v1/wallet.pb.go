@@ -299,11 +299,11 @@ const file_bench_v1_wallet_proto_rawDesc = "" +
 	"\tPeakReply\x12\x1e\n" +
 	"\n" +
 	"goroutines\x18\x01 \x01(\x03R\n" +
-	"goroutines2\xcd\x01\n" +
+	"goroutines2\xd5\x01\n" +
 	"\x06Wallet\x123\n" +
 	"\x03Pay\x12\x11.bench.v1.Payment\x1a\x11.bench.v1.Receipt\"\x06\xb2\xfd\x1b\x02\b\x03\x127\n" +
-	"\aReceive\x12\x11.bench.v1.Payment\x1a\x11.bench.v1.Receipt\"\x06\xb2\xfd\x1b\x02\b\x03\x122\n" +
-	"\x04Peak\x12\x15.bench.v1.PeakRequest\x1a\x13.bench.v1.PeakReply\x1a!\xaa\xfd\x1b\x1d\n" +
+	"\aReceive\x12\x11.bench.v1.Payment\x1a\x11.bench.v1.Receipt\"\x06\xb2\xfd\x1b\x02\b\x03\x12:\n" +
+	"\x04Peak\x12\x15.bench.v1.PeakRequest\x1a\x13.bench.v1.PeakReply\"\x06\xb2\xfd\x1b\x02\b\x01\x1a!\xaa\xfd\x1b\x1d\n" +
 	"\x14bench.v1.WalletState\x1a\x03\b\x90\x1c(@B6Z4github.com/cajun-go/cajun/bench/gen/bench/v1;benchv1b\x06proto3"
 
 var (

@@ -35,7 +35,7 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	kinds, _ := kindsIn(set) // the generator explains the error
 	ofProcesses, hints := checkProcesses(p, kinds...)
 	ofCode := slices.Concat(checkVersions(p), checkDuplicates(p), checkStale(p, set), checkOrphans(p))
-	ofRules := slices.Concat(checkUndo(p, kinds), checkUnversioned(p, kinds), checkSecrets(kinds), checkHandlers(p), checkCodes(ctx, p, kinds),
+	ofRules := slices.Concat(checkUnversioned(p, kinds), checkSecrets(kinds), checkHandlers(p), checkCodes(ctx, p, kinds),
 		checkHomes(p, homeKinds(kinds)))
 	ofProtos := p.inSettings(func(p *project) []Finding { return checkProtos(ctx, p) })
 
@@ -46,7 +46,7 @@ func Check(ctx context.Context, dir string) (Report, error) {
 
 	report := Report{
 		Findings:  slices.Concat(ofSettings, ofProtos, ofCode, ofProcesses),
-		Hints:     slices.Concat(checkDelivery(p, set), hints, ofRules),
+		Hints:     slices.Concat(hints, ofRules),
 		Advice:    adviseToolchain(ctx, dir),
 		Protos:    len(p.Protos),
 		Generated: len(p.generated),

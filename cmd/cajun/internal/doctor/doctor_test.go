@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -321,9 +320,6 @@ func TestNoFindings(t *testing.T) {
 // TestOwnRepository checks the repository of Cajun, which is a large project.
 func TestOwnRepository(t *testing.T) {
 	report, err := Check(t.Context(), checkout)
-	// Tests and benchmarks need actors with the default level.
-	ofTests := regexp.MustCompile(`^(internal/test|gateway/internal|bench)/\S+ warning: \w+ has no delivery level`)
-	report.Hints = slices.DeleteFunc(report.Hints, func(hint Finding) bool { return ofTests.MatchString(hint.String()) })
 	if err != nil || len(report.Findings)+len(report.Hints) > 0 || report.Protos < 5 || report.Generated < 5 {
 		t.Errorf("%+v, %v", report, err)
 	}

@@ -20,6 +20,7 @@ import (
 // An option that has no rule here is a warning, and fails TestEachOptionIsInPlan.
 
 const (
+	atMostOnce   = "DELIVERY_AT_MOST_ONCE"
 	exactlyOnce  = "DELIVERY_EXACTLY_ONCE"
 	atLeastOnce  = "DELIVERY_AT_LEAST_ONCE"
 	staysDeleted = "what it has deleted is gone"
@@ -91,7 +92,7 @@ func (d *differ) judgeKindOption(o optionEdit) difference {
 		}
 		return listedElsewhere()
 	case "delivery":
-		return d.withCause(judgeDelivery(o, o.from, o.to))
+		return d.withCause(d.judgeDelivery(o, o.from, o.to))
 	case "undo":
 		return d.withCause(judgeUndo(o))
 	case "internal":
@@ -117,8 +118,15 @@ func (d *differ) withCause(e difference) difference {
 }
 
 // judgeDelivery judges the option delivery by the levels that apply before and after the edit.
-func judgeDelivery(o optionEdit, before, now string) difference {
+func (d *differ) judgeDelivery(o optionEdit, before, now string) difference {
 	const do = "keep the level, unless the handlers and their callers are written for the new one: see docs/delivery.md"
+
+	// Only a cluster's record of an older program can have a state without a level.
+	hadDefaultOfNode := before == "" && d.latest.GetHasState()
+	if hadDefaultOfNode && now == atMostOnce {
+		return o.harmless("the same level applies as before, unless the nodes had another default")
+	}
+
 	switch now {
 	case before:
 		return o.harmless("the same level applies as before")
@@ -202,7 +210,7 @@ func (d *differ) judgeMethodOption(o optionEdit, m, old *statev1.SchemaMethod) d
 		}
 		return o.harmless("")
 	case "delivery":
-		return judgeDelivery(o, deliveryOf(old, d.latest), deliveryOf(m, d.now))
+		return d.judgeDelivery(o, deliveryOf(old, d.latest), deliveryOf(m, d.now))
 	case "internal":
 		if d.now.Options["internal"] != "" {
 			return o.harmless("the whole kind is internal")

@@ -121,6 +121,23 @@ func wantPlan(t *testing.T, plan []Step, severities, pattern string) {
 	}
 }
 
+// TestPlanAcceptsDefaultsOfState compares with a cluster that has recorded a kind with a state, but without a level and without undo.
+func TestPlanAcceptsDefaultsOfState(t *testing.T) {
+	for edits, severities := range map[string]string{
+		"":                                      "hh",
+		"cajun.v1.actor|cajun.v1.durable_actor": "hh",
+		"/*kind*/|delivery: DELIVERY_AT_MOST_ONCE":  "hh",
+		"/*book*/|delivery: DELIVERY_AT_MOST_ONCE":  "hhh",
+		"/*kind*/|delivery: DELIVERY_AT_LEAST_ONCE": "wh",
+	} {
+		before := earlierShop(t, "")
+		recorded := before.Lineage[declared.Service][0].GetService().GetOptions()
+		delete(recorded, "delivery")
+		delete(recorded, "undo")
+		wantPlan(t, planOf(t, Earlier{}, before, edits), severities, "undo from none to UNDO_RENEW")
+	}
+}
+
 // editCase is an edit from one version of shopProto to another. forth and back are the severities of the two plans.
 type editCase struct{ from, to, forth, back, pattern string }
 
@@ -144,11 +161,11 @@ func optionCases() map[string][]editCase {
 	queue := func(from, to, forth, back, pattern string) editCase {
 		return at("collect", "queue: {"+from+"}", "queue: {"+to+"}", forth, back, pattern)
 	}
-	durable := editCase{"cajun.v1.actor|cajun.v1.durable_actor", "", "ww", "hh", `delivery from DELIVERY_EXACTLY_ONCE to none.*durable_actor.*undo`}
+	const toDurable, stateless = "cajun.v1.actor|cajun.v1.durable_actor", `state: "shop.v1.State" rows: "shop.v1.Rows"||`
 
 	return map[string][]editCase{
-		"actor":         {durable},
-		"durable_actor": {{"/*kind*/|delivery: DELIVERY_EXACTLY_ONCE undo: UNDO_RENEW", durable.from, "h", "h", "durable_actor"}},
+		"actor":         {{stateless + toDurable, stateless + "/*kind*/|", "w", "h", `delivery from DELIVERY_EXACTLY_ONCE to none.*durable_actor`}},
+		"durable_actor": {{"", toDurable, "h", "h", "durable_actor"}},
 		"key":           {{"", "account = 1|account = 1 [(cajun.v1.key) = true]", "w", "w", "key of Book"}},
 		"index":         {{"", "number = 1|number = 1 [(cajun.v1.index) = true]", "h", "h", "index over number"}},
 		"unique":        {{"", "number = 1|number = 1 [(cajun.v1.unique) = true]", "w", "w", "adds the rule unique over number"}},
@@ -159,7 +176,7 @@ func optionCases() map[string][]editCase {
 		},
 		"Actor.rows": {{noRows, "", "h", "w", "adds the collection lines"}, {"", "Rows|Lists", "h", "h", "Lists in place of"}},
 		"Actor.delivery": {
-			at("kind", "", "delivery: DELIVERY_EXACTLY_ONCE", "h", "w", "delivery"),
+			at("kind", "delivery: DELIVERY_AT_MOST_ONCE", "", "h", "w", "delivery"),
 			at("kind", "delivery: DELIVERY_AT_MOST_ONCE", "delivery: DELIVERY_AT_LEAST_ONCE", "w", "w", "twice"),
 		},
 		"Actor.idle_timeout":     {at("kind", "", "idle_timeout: "+hour, "h", "h", "idle_timeout from none to 1h")},
@@ -188,9 +205,8 @@ func optionCases() map[string][]editCase {
 		},
 
 		"Method.delivery": {
-			at("book", "", "delivery: DELIVERY_EXACTLY_ONCE", "h", "w", "delivery of Book"),
-			at("book", "|"+durable.from, "delivery: DELIVERY_AT_MOST_ONCE|"+durable.from, "w", "h", "not retried"),
-			at("book", "|"+durable.from, "delivery: DELIVERY_EXACTLY_ONCE|"+durable.from, "h", "h", "same level"),
+			at("book", "", "delivery: DELIVERY_AT_MOST_ONCE", "w", "h", "delivery of Book.*not retried"),
+			at("book", "", "delivery: DELIVERY_EXACTLY_ONCE", "h", "h", "same level"),
 		},
 		"Method.timeout":   {at("book", "", "timeout: "+minute, "h", "h", "timeout of Book")},
 		"Method.one_way":   {at("remind", "", "one_way: true", "h", "w", "Remind one-way"), at("collect", "", "one_way: true", "h", "h", "one_way")},

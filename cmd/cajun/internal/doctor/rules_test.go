@@ -184,7 +184,7 @@ func TestUnits(t *testing.T) {
 	}
 }
 
-func TestUndoAndSecrets(t *testing.T) {
+func TestSecrets(t *testing.T) {
 	const source = `syntax = "proto3"; package a; import "cajun/v1/options.proto"; import "google/protobuf/empty.proto";
 service Old { option (cajun.v1.actor) = {state: "a.State"}; }
 service Keeps { option (cajun.v1.actor) = {state: "a.State" undo: UNDO_KEEP}; }
@@ -212,7 +212,7 @@ message NotStored { string password = 1; }`
 		write(t, filepath.Join(dir, filepath.FromSlash(name)), content)
 	}
 	report, err := Check(t.Context(), dir)
-	want := []string{"2:1: hint: Old has a state, but not the option undo", "11:3: hint: stores State.password", "Inner.stripe_api_key", "Row.token", "Request.access_token"}
+	want := []string{"11:3: hint: stores State.password", "Inner.stripe_api_key", "Row.token", "Request.access_token"}
 	if err != nil || len(report.Hints) != len(want) {
 		t.Fatalf("%q, %v", report.Hints, err)
 	}

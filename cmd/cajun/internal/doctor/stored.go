@@ -8,9 +8,6 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/descriptorpb"
-
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/cluster/declared"
 )
 
 // This file has hints about the declarations of stored data.
@@ -22,26 +19,6 @@ var (
 	// protectedName matches the name of a secret that cannot be read.
 	protectedName = regexp.MustCompile(`(^|_)(hashed|encrypted|sealed|masked)_`)
 )
-
-// checkUndo finds kinds with a state that leave an undo to the search of their fields. In Cajun itself it checks only the examples, because
-// the tests have to cover that search.
-func checkUndo(p *project, kinds []projectKind) (hints []Finding) {
-	for _, k := range kinds {
-		isEditable := k.set.Position(k.service) != ""
-		if !isEditable || (p.own() && !strings.HasPrefix(k.at(nil), "examples/")) {
-			continue
-		}
-		if k.State != nil && declared.OptionsOf(k.service).GetUndo() == cajunv1.Undo_UNDO_UNSPECIFIED {
-			hints = append(hints, Finding{
-				k.at(nil),
-				fmt.Sprintf("hint: %s has a state, but not the option undo: after an undo, a pointer into the old state that Cajun "+
-					"does not find takes writes that nobody stores", k.service.Name()),
-				"replace the option (cajun.v1.actor) with (cajun.v1.durable_actor), or add undo: UNDO_RENEW to it: see docs/fields.md",
-			})
-		}
-	}
-	return hints
-}
 
 // checkSecrets finds fields of states, rows and stored requests that look like secrets, and are not hidden.
 func checkSecrets(kinds []projectKind) (hints []Finding) {

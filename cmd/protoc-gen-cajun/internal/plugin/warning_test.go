@@ -8,7 +8,8 @@ import (
 	"google.golang.org/protobuf/types/pluginpb"
 )
 
-func TestWarnsOfUndeclaredDelivery(t *testing.T) {
+// TestWarnsOnlyOfMissingVersion has methods that declare no delivery level, and a workflow without a version.
+func TestWarnsOnlyOfMissingVersion(t *testing.T) {
 	gen, err := protogen.Options{}.New(&pluginpb.CodeGeneratorRequest{
 		FileToGenerate: []string{"golden/durable/v1/durable.proto"},
 		ProtoFile:      descriptors(t).GetFile(),
@@ -25,18 +26,8 @@ func TestWarnsOfUndeclaredDelivery(t *testing.T) {
 		t.Error("a warning has prevented the generation")
 	}
 
-	want := []struct{ start, risk string }{
-		{"golden/durable/v1/durable.proto:40:3: warning: Pocket.Add ", "not rolled back"},
-		{"golden/durable/v1/durable.proto:41:3: warning: Pocket.Tip ", "not durable"},
-	}
 	lines := strings.Split(strings.TrimSpace(warnings.String()), "\n")
-	if len(lines) != len(want) {
-		t.Fatalf("want %d warnings, got\n%s", len(want), &warnings)
-	}
-	for i, line := range lines {
-		explains := strings.Contains(line, want[i].risk) && strings.Contains(line, "(cajun.v1.durable_actor)")
-		if !strings.HasPrefix(line, want[i].start) || !explains {
-			t.Errorf("got %q, want %+v", line, want[i])
-		}
+	if len(lines) != 1 || !strings.Contains(lines[0], "warning: Pocket.Spend is a workflow without a version") {
+		t.Errorf("got\n%s", &warnings)
 	}
 }

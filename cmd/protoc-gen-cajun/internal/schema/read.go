@@ -57,7 +57,6 @@ func readFile(protos *protoFiles, file *protogen.File, found *Problems) *File {
 		if actorOptions(service) != nil {
 			actor := readActor(protos, service, found)
 			f.Actors = append(f.Actors, actor)
-			f.Warnings = append(f.Warnings, warnOfUndeclaredDelivery(service, actor)...)
 			f.Warnings = append(f.Warnings, warnOfMissingVersions(service, actor)...)
 			continue
 		}

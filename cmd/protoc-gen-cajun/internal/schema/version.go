@@ -22,10 +22,10 @@ func refuseVersions(in where, m *Method) {
 	}
 }
 
-// warnOfMissingVersions returns a warning for each process of a durable_actor that has no version. It is no error, because released
-// programs have such methods.
+// warnOfMissingVersions returns a warning for each process without a version, in an actor with a state or a durable_actor. It is no
+// error, because released programs have such methods.
 func warnOfMissingVersions(service *protogen.Service, a *Actor) (warnings Problems) {
-	if !a.IsDurable {
+	if !a.IsDurable && a.State == nil {
 		return nil
 	}
 

@@ -28,20 +28,24 @@ type Lab struct {
 // Script is a handler.
 type Script func(ctx context.Context, a *Account, text string) error
 
-// Host returns the option that hosts all kinds.
+// Host returns the option that hosts all kinds but Kiosk.
 func (l *Lab) Host() cajun.Option {
-	account := func(self *cajun.Self, s *labv1.State) (*Account, error) {
-		return &Account{Self: self, State: s, lab: l}, nil
-	}
-	return cajun.Options(labv1cajun.HostAccount(account, shipping{l}), labv1cajun.HostLedger(account), l.HostPrinter())
+	return cajun.Options(labv1cajun.HostAccount(l.newAccount, shipping{l}), labv1cajun.HostLedger(l.newAccount), l.HostPrinter())
 }
+
+func (l *Lab) newAccount(self *cajun.Self, s *labv1.State) (*Account, error) {
+	return &Account{Self: self, State: s, lab: l}, nil
+}
+
+// HostKiosk returns the option that hosts a further kind, whose scripts run at most once.
+func (l *Lab) HostKiosk() cajun.Option { return labv1cajun.HostKiosk(l.newAccount) }
 
 // HostPrinter returns the option that hosts the kind without a state.
 func (l *Lab) HostPrinter() cajun.Option {
 	return labv1cajun.HostPrinter(func(*cajun.Self) (printer, error) { return printer{l}, nil })
 }
 
-// Account implements the kinds Account and Ledger.
+// Account implements the kinds Account, Ledger and Kiosk.
 type Account struct {
 	Self    *cajun.Self
 	State   *labv1.State
@@ -62,13 +66,13 @@ func (a *Account) OnActivate(ctx context.Context) error {
 	return nil
 }
 
-// Pay implements the kind. Its call of the receiver is EXACTLY_ONCE, so that no money is lost.
+// Pay implements the kind.
 func (a *Account) Pay(ctx context.Context, r *labv1.PayRequest) (*labv1.State, error) {
 	a.State.Cents -= r.GetCents()
 	if a.State.Cents < 0 {
 		return nil, connect.NewError(connect.CodeFailedPrecondition, "not enough money")
 	}
-	_, err := a.Other(r.GetTo()).Deposit(cajun.WithLevel(ctx, cajun.ExactlyOnce), r)
+	_, err := a.Other(r.GetTo()).Deposit(ctx, r)
 	return &labv1.State{Cents: a.State.Cents}, err
 }
 
@@ -140,7 +144,7 @@ func Put(t testing.TB, n *cajun.Node, key string, cents int64) {
 // Get returns the state of an account.
 func Get(t testing.TB, n *cajun.Node, key string) *labv1.State {
 	t.Helper()
-	s, err := labv1cajun.NewAccountPid(n, key).Get(cajun.WithLevel(t.Context(), cajun.AtLeastOnce), new(emptypb.Empty))
+	s, err := labv1cajun.NewAccountPid(n, key).Get(t.Context(), new(emptypb.Empty))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,37 +18,37 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/released"
-	walletv1 "github.com/cajun-go/cajun/internal/test/support/gen/wallet/v1"
-	"github.com/cajun-go/cajun/internal/test/support/gen/wallet/v1/walletv1cajun"
+	walletv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/wallet/v1"
+	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/wallet/v1/walletv1cajun"
 )
 
-// TestSwitchToDurableActor replaces a host of the newest release, whose kind has (cajun.v1.actor), by one of this version with
-// (cajun.v1.durable_actor), and goes back. No deposit may get lost. A gateway of the release must follow the new guarantee, and a
-// client of the release, which cannot, must cause a warning.
-func TestSwitchToDurableActor(t *testing.T) {
+// TestStateGetsNewDefaults replaces a host of the newest release by one of this version, and goes back. Both have the same proto file,
+// whose kind has (cajun.v1.actor) and a state. No deposit may get lost. A client of the release cannot follow the new guarantee, so it
+// must cause a warning.
+func TestStateGetsNewDefaults(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
 		s := newEtcd(t)
 		old := compile(t, version, plain)
 		host := s.launch(old, "old")
 		w := &wallets{t: t, old: s.launch(old, "old client", "-client"), current: s.node(cajun.WithClientOnly())}
-		w.depositAll("before the update", guarantee.AtMostOnce)
+		w.depositAll("before the update")
 
 		log := new(logLines)
-		durable := s.node(walletv1cajun.HostWallet(newWallet), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
-		w.depositAll("during the update", guarantee.AtMostOnce, guarantee.ExactlyOnce)
+		updated := s.node(walletv1cajun.HostWallet(newWallet), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		w.depositAll("during the update")
 		host.terminate()
-		w.depositAll("after the update", guarantee.ExactlyOnce)
+		w.depositAll("after the update")
 		if warnings := log.with("level=WARN", "lower delivery guarantee", "wallet.v1.Wallet/Tip"); len(warnings) != 1 {
 			t.Errorf("the host has warned %d times of the old client, want once:\n%s", len(warnings), strings.Join(log.with(), ""))
 		}
 
 		host = s.launch(old, "old again")
-		w.depositAll("during the rollback", guarantee.AtMostOnce, guarantee.ExactlyOnce)
-		if err := durable.Drain(t.Context()); err != nil {
+		w.depositAll("during the rollback")
+		if err := updated.Drain(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		w.depositAll("after the rollback", guarantee.AtMostOnce, guarantee.ExactlyOnce)
+		w.depositAll("after the rollback")
 		host.terminate()
 	})
 }
@@ -63,21 +63,18 @@ type wallets struct {
 	cents int64
 }
 
-// depositAll lets each of the three callers add 1 cent to wallets in many shards. The call of the gateway must have one of the levels.
-func (w *wallets) depositAll(when string, gatewayLevels ...guarantee.Level) {
+// depositAll lets each of the three callers add 1 cent to wallets in many shards.
+func (w *wallets) depositAll(when string) {
 	w.t.Helper()
 	for i := range 16 {
 		key := fmt.Sprint("wallet-", i)
-		check := func(caller, got string, cents int64, levels ...guarantee.Level) {
+		check := func(caller, got string, cents int64, level guarantee.Level) {
 			w.t.Helper()
-			for _, level := range levels {
-				if got == fmt.Sprint(cents, " ", level) {
-					return
-				}
+			if got != fmt.Sprint(cents, " ", level) {
+				w.t.Fatalf("%s, %s gets %q from %s, want %d cents and %v", when, caller, got, key, cents, level)
 			}
-			w.t.Fatalf("%s, %s gets %q from %s, want %d cents and one of %v", when, caller, got, key, cents, levels)
 		}
-		check("the old gateway", w.depositOverHTTP(key), w.cents+1, gatewayLevels...)
+		check("the old gateway", w.depositOverHTTP(key), w.cents+1, guarantee.AtMostOnce)
 		check("the old client", w.tip(key), w.cents+2, guarantee.AtMostOnce)
 		check("the new client", w.deposit(key), w.cents+3, guarantee.ExactlyOnce)
 	}

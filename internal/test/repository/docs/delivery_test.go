@@ -9,12 +9,12 @@ import (
 	"testing"
 )
 
-// withoutLevel returns the number of actors in a proto text, and the options of those that set no delivery level on their service.
+// withoutLevel returns the number of actors in a proto text, and the options of those whose level depends on the calling node.
 func withoutLevel(text string) (actors int, options []string) {
 	text = regexp.MustCompile(`//.*`).ReplaceAllString(text, "")
 	for _, option := range regexp.MustCompile(`(?s)option\s*\(cajun\.v1\.(durable_)?actor\)\s*=.*?\}\s*;`).FindAllString(text, -1) {
 		actors++
-		hasLevel := strings.Contains(option, "durable_actor") || strings.Contains(option, "delivery: DELIVERY_")
+		hasLevel := strings.Contains(option, "durable_actor") || strings.Contains(option, "state:") || strings.Contains(option, "delivery: DELIVERY_")
 		if !hasLevel {
 			options = append(options, option)
 		}
@@ -22,10 +22,10 @@ func withoutLevel(text string) (actors int, options []string) {
 	return actors, options
 }
 
-// TestExamplesSetDelivery checks the actors that readers copy. Without a level, a copy would lose calls and have no transactions.
+// TestExamplesSetDelivery checks the actors that readers copy. Without a level, a copy would lose calls.
 func TestExamplesSetDelivery(t *testing.T) {
 	const wrong = `service A {
-  option (cajun.v1.actor) = {state: "S", ttl: {seconds: 60}}; // delivery: DELIVERY_EXACTLY_ONCE
+  option (cajun.v1.actor) = {idle_timeout: {seconds: 60}}; // delivery: DELIVERY_EXACTLY_ONCE
   rpc B(S) returns (S) { option (cajun.v1.method) = {delivery: DELIVERY_EXACTLY_ONCE}; }
 }`
 	if _, options := withoutLevel(wrong); len(options) != 1 {

@@ -191,6 +191,7 @@ var (
 	counterKind = &cajun.Kind{
 		Name:     CounterKind,
 		Schema:   &benchv1.File_bench_v1_bench_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"bench.v1.Counter": "Counter has durable state."},
 	}
 	counter_Add = cajun.NewMethod[*benchv1.AddRequest, *benchv1.AddReply](counterKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
@@ -291,8 +292,9 @@ func (UnimplementedAccount) Add(context.Context, *benchv1.AddRequest) (*benchv1.
 // as declared in bench/v1/bench.proto.
 var (
 	accountKind = &cajun.Kind{
-		Name:   AccountKind,
-		Schema: &benchv1.File_bench_v1_bench_proto,
+		Name:     AccountKind,
+		Schema:   &benchv1.File_bench_v1_bench_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"bench.v1.Account":          "Account holds money.",
 			"bench.v1.Account.Add":      "Add changes the balance.",
@@ -331,8 +333,9 @@ type Trip interface {
 
 	// Show handles calls of the method bench.v1.Trip.Show.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Show(context.Context, *benchv1.ShowRequest) (*benchv1.TripState, error)
 }
 
@@ -393,7 +396,7 @@ func (p TripPid) Talk(ctx context.Context, req *benchv1.TalkRequest) (*benchv1.T
 	return trip_Talk.Call(ctx, p.Pid, req)
 }
 
-// Show calls [Trip.Show].
+// Show calls [Trip.Show] with at-least-once delivery.
 func (p TripPid) Show(ctx context.Context, req *benchv1.ShowRequest) (*benchv1.TripState, error) {
 	return trip_Show.Call(ctx, p.Pid, req)
 }
@@ -430,6 +433,7 @@ var (
 		Name:       TripKind,
 		Schema:     &benchv1.File_bench_v1_bench_proto,
 		PidMethods: tripPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"bench.v1.TalkRequest.continues": "The process uses Continue.",
 			"bench.v1.TalkRequest.first":     "The rounds have the numbers from first up to end.",
@@ -476,9 +480,9 @@ const VisitKind = "bench.v1.Visit"
 type Visit interface {
 	// Merge merges the request into the state, and returns the result.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Merge(context.Context, *benchv1.VisitState) (*benchv1.VisitState, error)
 }
 
@@ -516,7 +520,7 @@ func NewVisitPid(from cajun.Caller, key string) VisitPid {
 	return VisitPid{cajun.NewPid(from, visitKind, key)}
 }
 
-// Merge calls [Visit.Merge].
+// Merge calls [Visit.Merge] with at-most-once delivery.
 func (p VisitPid) Merge(ctx context.Context, req *benchv1.VisitState) (*benchv1.VisitState, error) {
 	return visit_Merge.Call(ctx, p.Pid, req)
 }
@@ -542,12 +546,13 @@ func (UnimplementedVisit) Merge(context.Context, *benchv1.VisitState) (*benchv1.
 // declared in bench/v1/bench.proto.
 var (
 	visitKind = &cajun.Kind{
-		Name:   VisitKind,
-		Schema: &benchv1.File_bench_v1_bench_proto,
+		Name:     VisitKind,
+		Schema:   &benchv1.File_bench_v1_bench_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"bench.v1.Visit":       "Visit has a state with ten fields, for reports.",
 			"bench.v1.Visit.Merge": "Merge merges the request into the state, and returns the result.",
 		},
 	}
-	visit_Merge = cajun.NewMethod[*benchv1.VisitState, *benchv1.VisitState](visitKind, "Merge", cajun.MethodOptions{})
+	visit_Merge = cajun.NewMethod[*benchv1.VisitState, *benchv1.VisitState](visitKind, "Merge", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
 )

@@ -44,9 +44,9 @@ type Wallet interface {
 
 	// Peak returns the highest number of goroutines in the process of the wallet since the last call of Peak.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Peak(context.Context, *benchv1.PeakRequest) (*benchv1.PeakReply, error)
 }
 
@@ -96,7 +96,7 @@ func (p WalletPid) Receive(ctx context.Context, req *benchv1.Payment) (*benchv1.
 	return wallet_Receive.Call(ctx, p.Pid, req)
 }
 
-// Peak calls [Wallet.Peak].
+// Peak calls [Wallet.Peak] with at-most-once delivery.
 func (p WalletPid) Peak(ctx context.Context, req *benchv1.PeakRequest) (*benchv1.PeakReply, error) {
 	return wallet_Peak.Call(ctx, p.Pid, req)
 }
@@ -132,6 +132,7 @@ var (
 	walletKind = &cajun.Kind{
 		Name:        WalletKind,
 		Schema:      &benchv1.File_bench_v1_wallet_proto,
+		Delivery:    guarantee.ExactlyOnce,
 		IdleTimeout: time.Hour,
 		Shards:      64,
 		Comments: map[string]string{
@@ -145,5 +146,5 @@ var (
 	}
 	wallet_Pay     = cajun.NewMethod[*benchv1.Payment, *benchv1.Receipt](walletKind, "Pay", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	wallet_Receive = cajun.NewMethod[*benchv1.Payment, *benchv1.Receipt](walletKind, "Receive", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-	wallet_Peak    = cajun.NewMethod[*benchv1.PeakRequest, *benchv1.PeakReply](walletKind, "Peak", cajun.MethodOptions{})
+	wallet_Peak    = cajun.NewMethod[*benchv1.PeakRequest, *benchv1.PeakReply](walletKind, "Peak", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
 )

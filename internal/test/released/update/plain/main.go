@@ -1,5 +1,4 @@
-// Plain is the program before the switch to durable_actor, for the test in the parent folder. Its generated code declares no delivery
-// guarantee. The test compiles it with the newest release.
+// Plain hosts a kind that declares no delivery guarantee. The test in the parent folder compiles it with the newest release.
 package main
 
 import (

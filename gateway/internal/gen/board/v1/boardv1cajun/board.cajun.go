@@ -36,20 +36,23 @@ type Board interface {
 
 	// Count fails while the last note is "fail" or "break".
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Count(context.Context, *boardv1.CountRequest) (*boardv1.CountResponse, error)
 
 	// Notes is a log with pages of two notes.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Notes(context.Context, *boardv1.NotesRequest) (*boardv1.NotesResponse, error)
 
 	// Secret handles calls of the method board.v1.Board.Secret.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Secret(context.Context, *boardv1.CountRequest) (*boardv1.CountResponse, error)
 }
 
@@ -95,17 +98,17 @@ func (p BoardPid) Post(ctx context.Context, req *boardv1.Note) (*boardv1.CountRe
 	return board_Post.Call(ctx, p.Pid, req)
 }
 
-// Count calls [Board.Count].
+// Count calls [Board.Count] with at-least-once delivery.
 func (p BoardPid) Count(ctx context.Context, req *boardv1.CountRequest) (*boardv1.CountResponse, error) {
 	return board_Count.Call(ctx, p.Pid, req)
 }
 
-// Notes calls [Board.Notes].
+// Notes calls [Board.Notes] with at-least-once delivery.
 func (p BoardPid) Notes(ctx context.Context, req *boardv1.NotesRequest) (*boardv1.NotesResponse, error) {
 	return board_Notes.Call(ctx, p.Pid, req)
 }
 
-// Secret calls [Board.Secret].
+// Secret calls [Board.Secret] with at-least-once delivery.
 func (p BoardPid) Secret(ctx context.Context, req *boardv1.CountRequest) (*boardv1.CountResponse, error) {
 	return board_Secret.Call(ctx, p.Pid, req)
 }
@@ -146,6 +149,7 @@ var (
 		Name:       BoardKind,
 		Schema:     &boardv1.File_board_v1_board_proto,
 		PidMethods: boardPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Shards:     16,
 		Comments: map[string]string{
 			"board.v1.Board":                    "Board keeps notes in order.",

@@ -37,15 +37,16 @@ type Desk interface {
 
 	// Try runs a script of the test, at most once.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Try(context.Context, *deskv1.TryRequest) (*deskv1.TryResponse, error)
 
 	// Look returns the sum.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Look(context.Context, *deskv1.LookRequest) (*deskv1.AddResponse, error)
 
 	// Watch returns the sum and its changes.
@@ -60,9 +61,8 @@ type Desk interface {
 
 	// Tell adds to the sum without a reply.
 	//
-	// Delivery: one-way, at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns once the message is persisted.
+	// Delivery: one-way, at most once. The call returns when the message is sent.
+	// The message may get lost.
 	Tell(context.Context, *deskv1.AddRequest) error
 
 	// TellOnce adds to the sum without a reply, exactly once.
@@ -118,12 +118,12 @@ func (p DeskPid) Add(ctx context.Context, req *deskv1.AddRequest) (*deskv1.AddRe
 	return desk_Add.Call(ctx, p.Pid, req)
 }
 
-// Try calls [Desk.Try].
+// Try calls [Desk.Try] with at-most-once delivery.
 func (p DeskPid) Try(ctx context.Context, req *deskv1.TryRequest) (*deskv1.TryResponse, error) {
 	return desk_Try.Call(ctx, p.Pid, req)
 }
 
-// Look calls [Desk.Look].
+// Look calls [Desk.Look] with at-least-once delivery.
 func (p DeskPid) Look(ctx context.Context, req *deskv1.LookRequest) (*deskv1.AddResponse, error) {
 	return desk_Look.Call(ctx, p.Pid, req)
 }
@@ -133,7 +133,8 @@ func (p DeskPid) Watch(ctx context.Context, req *deskv1.LookRequest) (iter.Seq2[
 	return desk_Watch.Open(ctx, p.Pid, req)
 }
 
-// Tell calls [Desk.Tell], without waiting for the handler.
+// Tell calls [Desk.Tell] with at-most-once delivery, without waiting for the
+// handler.
 func (p DeskPid) Tell(ctx context.Context, req *deskv1.AddRequest) error {
 	return desk_Tell.Send(ctx, p.Pid, req)
 }
@@ -190,6 +191,7 @@ var (
 		Aliases:       []string{"desk.v0.Desk"},
 		MethodAliases: map[string][]string{"Add": {"Increase"}},
 		PidMethods:    deskPidMethods{},
+		Delivery:      guarantee.ExactlyOnce,
 		Shards:        16,
 		Comments: map[string]string{
 			"desk.v1.Desk":              "Desk counts.",
@@ -206,7 +208,7 @@ var (
 		Delivery: guarantee.ExactlyOnce,
 		KeyField: 1,
 	})
-	desk_Try  = cajun.NewMethod[*deskv1.TryRequest, *deskv1.TryResponse](deskKind, "Try", cajun.MethodOptions{})
+	desk_Try  = cajun.NewMethod[*deskv1.TryRequest, *deskv1.TryResponse](deskKind, "Try", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
 	desk_Look = cajun.NewMethod[*deskv1.LookRequest, *deskv1.AddResponse](deskKind, "Look", cajun.MethodOptions{
 		NoSideEffects: true,
 		KeyField:      1,
@@ -215,7 +217,10 @@ var (
 		NoSideEffects: true,
 		KeyField:      1,
 	})
-	desk_Tell     = cajun.NewOneWay[*deskv1.AddRequest](deskKind, "Tell", cajun.MethodOptions{KeyField: 1})
+	desk_Tell = cajun.NewOneWay[*deskv1.AddRequest](deskKind, "Tell", cajun.MethodOptions{
+		Delivery: guarantee.AtMostOnce,
+		KeyField: 1,
+	})
 	desk_TellOnce = cajun.NewOneWay[*deskv1.AddRequest](deskKind, "TellOnce", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
 		KeyField: 1,

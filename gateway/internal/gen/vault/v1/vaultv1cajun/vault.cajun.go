@@ -37,15 +37,16 @@ type Vault interface {
 
 	// Get returns the stored values.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Get(context.Context, *vaultv1.GetRequest) (*vaultv1.Values, error)
 
 	// Empty is hidden from gateways.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Empty(context.Context, *vaultv1.GetRequest) (*vaultv1.Values, error)
 }
 
@@ -90,12 +91,12 @@ func (p VaultPid) Put(ctx context.Context, req *vaultv1.Values) (*vaultv1.Values
 	return vault_Put.Call(ctx, p.Pid, req)
 }
 
-// Get calls [Vault.Get].
+// Get calls [Vault.Get] with at-least-once delivery.
 func (p VaultPid) Get(ctx context.Context, req *vaultv1.GetRequest) (*vaultv1.Values, error) {
 	return vault_Get.Call(ctx, p.Pid, req)
 }
 
-// Empty calls [Vault.Empty].
+// Empty calls [Vault.Empty] with exactly-once delivery.
 func (p VaultPid) Empty(ctx context.Context, req *vaultv1.GetRequest) (*vaultv1.Values, error) {
 	return vault_Empty.Call(ctx, p.Pid, req)
 }
@@ -161,6 +162,7 @@ var (
 			{Name: "16:bytes,17:int", Fields: "owner, floor"},
 		},
 		PidMethods: vaultPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Shards:     16,
 		Comments: map[string]string{
 			"vault.v1.Vault":       "Vault stores values.",

@@ -325,7 +325,10 @@ const file_lab_v1_lab_proto_rawDesc = "" +
 	"\x05Print\x12\x14.lab.v1.PrintRequest\x1a\x16.google.protobuf.Empty\x1a\x06\xaa\xfd\x1b\x02(\b2W\n" +
 	"\x06Ledger\x125\n" +
 	"\aDeposit\x12\x12.lab.v1.PayRequest\x1a\x16.google.protobuf.Empty\x1a\x16\xaa\xfd\x1b\x12\n" +
-	"\flab.v1.State(\b8\x01BFZDgithub.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1;labv1b\x06proto3"
+	"\flab.v1.State(\b8\x012N\n" +
+	"\x05Kiosk\x12-\n" +
+	"\x03Run\x12\x0e.lab.v1.Script\x1a\x16.google.protobuf.Empty\x1a\x16\xaa\xfd\x1b\x12\n" +
+	"\flab.v1.State\x10\x01(\bBFZDgithub.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1;labv1b\x06proto3"
 
 var (
 	file_lab_v1_lab_proto_rawDescOnce sync.Once
@@ -363,18 +366,20 @@ var file_lab_v1_lab_proto_depIdxs = []int32{
 	6,  // 10: lab.v1.Account.Watch:input_type -> google.protobuf.Empty
 	3,  // 11: lab.v1.Printer.Print:input_type -> lab.v1.PrintRequest
 	1,  // 12: lab.v1.Ledger.Deposit:input_type -> lab.v1.PayRequest
-	0,  // 13: lab.v1.Account.Pay:output_type -> lab.v1.State
-	6,  // 14: lab.v1.Account.Deposit:output_type -> google.protobuf.Empty
-	0,  // 15: lab.v1.Account.Get:output_type -> lab.v1.State
-	6,  // 16: lab.v1.Account.Put:output_type -> google.protobuf.Empty
-	6,  // 17: lab.v1.Account.Run:output_type -> google.protobuf.Empty
-	6,  // 18: lab.v1.Account.Tell:output_type -> google.protobuf.Empty
-	6,  // 19: lab.v1.Account.Ship:output_type -> google.protobuf.Empty
-	0,  // 20: lab.v1.Account.Watch:output_type -> lab.v1.State
-	6,  // 21: lab.v1.Printer.Print:output_type -> google.protobuf.Empty
-	6,  // 22: lab.v1.Ledger.Deposit:output_type -> google.protobuf.Empty
-	13, // [13:23] is the sub-list for method output_type
-	3,  // [3:13] is the sub-list for method input_type
+	2,  // 13: lab.v1.Kiosk.Run:input_type -> lab.v1.Script
+	0,  // 14: lab.v1.Account.Pay:output_type -> lab.v1.State
+	6,  // 15: lab.v1.Account.Deposit:output_type -> google.protobuf.Empty
+	0,  // 16: lab.v1.Account.Get:output_type -> lab.v1.State
+	6,  // 17: lab.v1.Account.Put:output_type -> google.protobuf.Empty
+	6,  // 18: lab.v1.Account.Run:output_type -> google.protobuf.Empty
+	6,  // 19: lab.v1.Account.Tell:output_type -> google.protobuf.Empty
+	6,  // 20: lab.v1.Account.Ship:output_type -> google.protobuf.Empty
+	0,  // 21: lab.v1.Account.Watch:output_type -> lab.v1.State
+	6,  // 22: lab.v1.Printer.Print:output_type -> google.protobuf.Empty
+	6,  // 23: lab.v1.Ledger.Deposit:output_type -> google.protobuf.Empty
+	6,  // 24: lab.v1.Kiosk.Run:output_type -> google.protobuf.Empty
+	14, // [14:25] is the sub-list for method output_type
+	3,  // [3:14] is the sub-list for method input_type
 	3,  // [3:3] is the sub-list for extension type_name
 	3,  // [3:3] is the sub-list for extension extendee
 	0,  // [0:3] is the sub-list for field type_name
@@ -393,7 +398,7 @@ func file_lab_v1_lab_proto_init() {
 			NumEnums:      0,
 			NumMessages:   5,
 			NumExtensions: 0,
-			NumServices:   3,
+			NumServices:   4,
 		},
 		GoTypes:           file_lab_v1_lab_proto_goTypes,
 		DependencyIndexes: file_lab_v1_lab_proto_depIdxs,

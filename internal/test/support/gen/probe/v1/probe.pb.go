@@ -600,7 +600,7 @@ const file_probe_v1_probe_proto_rawDesc = "" +
 	"\x11COLOR_UNSPECIFIED\x10\x00\x12\r\n" +
 	"\tCOLOR_RED\x10\x01\x12\x0e\n" +
 	"\n" +
-	"COLOR_BLUE\x10\x022\xe4\x04\n" +
+	"COLOR_BLUE\x10\x022\xe6\x04\n" +
 	"\aCounter\x12/\n" +
 	"\x03Add\x12\x14.probe.v1.AddRequest\x1a\x12.probe.v1.AddReply\x12;\n" +
 	"\aAddSure\x12\x14.probe.v1.AddRequest\x1a\x12.probe.v1.AddReply\"\x06\xb2\xfd\x1b\x02\b\x02\x12;\n" +
@@ -613,8 +613,8 @@ const file_probe_v1_probe_proto_rawDesc = "" +
 	"\x12K\n" +
 	"\bNoteSlow\x12\x14.probe.v1.AddRequest\x1a\x16.google.protobuf.Empty\"\x11\xb2\xfd\x1b\r\x18\x01\"\t\n" +
 	"\x02\b\n" +
-	"\x12\x03\b\xc8\x01\x1a#\xaa\xfd\x1b\x1f\n" +
-	"\x15probe.v1.CounterState\x1a\x02\b\x02 \x04(@2\x8e\x05\n" +
+	"\x12\x03\b\xc8\x01\x1a%\xaa\xfd\x1b!\n" +
+	"\x15probe.v1.CounterState\x10\x01\x1a\x02\b\x02 \x04(@2\x8e\x05\n" +
 	"\x04Echo\x122\n" +
 	"\x04Echo\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\x12B\n" +
 	"\bEchoSure\x12\x15.probe.v1.EchoRequest\x1a\x13.probe.v1.EchoReply\"\n" +

@@ -779,15 +779,15 @@ const file_failpoint_v1_failpoint_proto_rawDesc = "" +
 	"\vevery_nanos\x18\x02 \x01(\x03R\n" +
 	"everyNanos\x12\x18\n" +
 	"\awitness\x18\x03 \x01(\tR\awitness\"\r\n" +
-	"\vReadRequest2\xb3\x03\n" +
+	"\vReadRequest2\xb5\x03\n" +
 	"\x06Scribe\x12=\n" +
 	"\x05Enter\x12\x1a.failpoint.v1.EnterRequest\x1a\x18.failpoint.v1.EnterReply\x12=\n" +
 	"\x05Chain\x12\x1a.failpoint.v1.ChainRequest\x1a\x18.failpoint.v1.ChainReply\x12:\n" +
 	"\x04Post\x12\x19.failpoint.v1.PostRequest\x1a\x17.failpoint.v1.PostReply\x12C\n" +
 	"\x04Note\x12\x19.failpoint.v1.NoteRequest\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x03\x18\x01\x12A\n" +
 	"\x04Ring\x12\x19.failpoint.v1.RingRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x02\x18\x01\x12A\n" +
-	"\x04Read\x12\x19.failpoint.v1.ReadRequest\x1a\x19.failpoint.v1.ScribeState\"\x03\x90\x02\x01\x1a$\xaa\xfd\x1b \n" +
-	"\x18failpoint.v1.ScribeState\x1a\x02\b\x01(\x10BYZWgithub.com/cajun-go/cajun/internal/test/searches/crashtest/gen/failpoint/v1;failpointv1b\x06proto3"
+	"\x04Read\x12\x19.failpoint.v1.ReadRequest\x1a\x19.failpoint.v1.ScribeState\"\x03\x90\x02\x01\x1a&\xaa\xfd\x1b\"\n" +
+	"\x18failpoint.v1.ScribeState\x10\x01\x1a\x02\b\x01(\x10BYZWgithub.com/cajun-go/cajun/internal/test/searches/crashtest/gen/failpoint/v1;failpointv1b\x06proto3"
 
 var (
 	file_failpoint_v1_failpoint_proto_rawDescOnce sync.Once

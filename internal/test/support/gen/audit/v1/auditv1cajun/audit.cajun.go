@@ -268,9 +268,9 @@ const CardKind = "audit.v1.Card"
 type Card interface {
 	// Change handles calls of the method audit.v1.Card.Change.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Change(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
 }
 
@@ -307,7 +307,7 @@ func NewCardPid(from cajun.Caller, key string) CardPid {
 	return CardPid{cajun.NewPid(from, cardKind, key)}
 }
 
-// Change calls [Card.Change].
+// Change calls [Card.Change] with exactly-once delivery.
 func (p CardPid) Change(ctx context.Context, req *auditv1.Request) (*auditv1.AccountState, error) {
 	return card_Change.Call(ctx, p.Pid, req)
 }
@@ -333,10 +333,11 @@ func (UnimplementedCard) Change(context.Context, *auditv1.Request) (*auditv1.Acc
 // declared in audit/v1/audit.proto.
 var (
 	cardKind = &cajun.Kind{
-		Name:   CardKind,
-		Schema: &auditv1.File_audit_v1_audit_proto,
-		TTL:    720 * time.Hour,
-		Shards: 2,
+		Name:     CardKind,
+		Schema:   &auditv1.File_audit_v1_audit_proto,
+		Delivery: guarantee.ExactlyOnce,
+		TTL:      720 * time.Hour,
+		Shards:   2,
 		Comments: map[string]string{
 			"audit.v1.Card":             "Card keeps the entries of its history for 8 days, and is deleted after 30 days without use.",
 			"audit.v1.Request.function": "The number of a function of the test, or 0.",
@@ -358,9 +359,9 @@ const PlainKind = "audit.v1.Plain"
 type Plain interface {
 	// Change handles calls of the method audit.v1.Plain.Change.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Change(context.Context, *auditv1.Request) (*auditv1.AccountState, error)
 }
 
@@ -398,7 +399,7 @@ func NewPlainPid(from cajun.Caller, key string) PlainPid {
 	return PlainPid{cajun.NewPid(from, plainKind, key)}
 }
 
-// Change calls [Plain.Change].
+// Change calls [Plain.Change] with exactly-once delivery.
 func (p PlainPid) Change(ctx context.Context, req *auditv1.Request) (*auditv1.AccountState, error) {
 	return plain_Change.Call(ctx, p.Pid, req)
 }
@@ -424,9 +425,10 @@ func (UnimplementedPlain) Change(context.Context, *auditv1.Request) (*auditv1.Ac
 // declared in audit/v1/audit.proto.
 var (
 	plainKind = &cajun.Kind{
-		Name:   PlainKind,
-		Schema: &auditv1.File_audit_v1_audit_proto,
-		Shards: 2,
+		Name:     PlainKind,
+		Schema:   &auditv1.File_audit_v1_audit_proto,
+		Delivery: guarantee.ExactlyOnce,
+		Shards:   2,
 		Comments: map[string]string{
 			"audit.v1.Plain":            "Plain is a Card without a history.",
 			"audit.v1.Request.function": "The number of a function of the test, or 0.",

@@ -46,8 +46,8 @@ type Account interface {
 
 	// Read returns the states of the actor and of others. It is AT_MOST_ONCE.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. The method has no side effects.
 	Read(context.Context, *livev1.Keys) (*livev1.States, error)
 }
 
@@ -97,7 +97,7 @@ func (p AccountPid) Pay(ctx context.Context, req *livev1.Amount) (*livev1.Amount
 	return account_Pay.Call(ctx, p.Pid, req)
 }
 
-// Read calls [Account.Read].
+// Read calls [Account.Read] with at-most-once delivery.
 func (p AccountPid) Read(ctx context.Context, req *livev1.Keys) (*livev1.States, error) {
 	return account_Read.Call(ctx, p.Pid, req)
 }
@@ -134,6 +134,7 @@ var (
 		Name:       AccountKind,
 		Schema:     &livev1.File_live_v1_live_proto,
 		PidMethods: accountPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Shards:     16,
 		Comments: map[string]string{
 			"live.v1.Account.Read": "Read returns the states of the actor and of others. It is AT_MOST_ONCE.",
@@ -144,7 +145,10 @@ var (
 	}
 	account_Add  = cajun.NewMethod[*livev1.Amount, *emptypb.Empty](accountKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	account_Pay  = cajun.NewMethod[*livev1.Amount, *livev1.Amount](accountKind, "Pay", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-	account_Read = cajun.NewMethod[*livev1.Keys, *livev1.States](accountKind, "Read", cajun.MethodOptions{NoSideEffects: true})
+	account_Read = cajun.NewMethod[*livev1.Keys, *livev1.States](accountKind, "Read", cajun.MethodOptions{
+		Delivery:      guarantee.AtMostOnce,
+		NoSideEffects: true,
+	})
 )
 
 // accountPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods
@@ -198,20 +202,23 @@ type Room interface {
 
 	// Get handles calls of the method live.v1.Room.Get.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Get(context.Context, *livev1.Text) (*livev1.Text, error)
 
 	// Messages is a log over rows, and Indexed one over the index of other rooms.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Messages(context.Context, *livev1.After) (*livev1.Page, error)
 
 	// Indexed handles calls of the method live.v1.Room.Indexed.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Indexed(context.Context, *livev1.After) (*livev1.Page, error)
 }
 
@@ -293,17 +300,17 @@ func (p RoomPid) Work(ctx context.Context, req *livev1.Text) error {
 	return room_Work.Send(ctx, p.Pid, req)
 }
 
-// Get calls [Room.Get].
+// Get calls [Room.Get] with at-least-once delivery.
 func (p RoomPid) Get(ctx context.Context, req *livev1.Text) (*livev1.Text, error) {
 	return room_Get.Call(ctx, p.Pid, req)
 }
 
-// Messages calls [Room.Messages].
+// Messages calls [Room.Messages] with at-least-once delivery.
 func (p RoomPid) Messages(ctx context.Context, req *livev1.After) (*livev1.Page, error) {
 	return room_Messages.Call(ctx, p.Pid, req)
 }
 
-// Indexed calls [Room.Indexed].
+// Indexed calls [Room.Indexed] with at-least-once delivery.
 func (p RoomPid) Indexed(ctx context.Context, req *livev1.After) (*livev1.Page, error) {
 	return room_Indexed.Call(ctx, p.Pid, req)
 }
@@ -385,6 +392,7 @@ var (
 			{Name: "2:int", Fields: "number"},
 		},
 		PidMethods:      roomPidMethods{},
+		Delivery:        guarantee.ExactlyOnce,
 		IdleTimeout:     90 * time.Second,
 		TTL:             24 * time.Hour,
 		MailboxCapacity: 200,

@@ -31,8 +31,9 @@ const NoteKind = "probe.v1.Note"
 type Note interface {
 	// Read handles calls of the method probe.v1.Note.Read.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Read(context.Context, *probev1.NoteRequest) (*probev1.NoteReply, error)
 
 	// Edit handles calls of the method probe.v1.Note.Edit.
@@ -84,7 +85,7 @@ func NewNotePid(from cajun.Caller, key string) NotePid {
 	return NotePid{cajun.NewPid(from, noteKind, key)}
 }
 
-// Read calls [Note.Read].
+// Read calls [Note.Read] with at-least-once delivery.
 func (p NotePid) Read(ctx context.Context, req *probev1.NoteRequest) (*probev1.NoteReply, error) {
 	return note_Read.Call(ctx, p.Pid, req)
 }
@@ -131,6 +132,7 @@ var (
 		Name:        NoteKind,
 		Schema:      &probev1.File_probe_v1_note_proto,
 		PidMethods:  notePidMethods{},
+		Delivery:    guarantee.ExactlyOnce,
 		IdleTimeout: time.Hour,
 		Shards:      16,
 		Comments:    map[string]string{"probe.v1.Note": "Note has a text, and stays in memory."},
@@ -240,6 +242,7 @@ var (
 		Indexes: []cajun.Index{
 			{Name: "2:int", Fields: "edits"},
 		},
+		Delivery:    guarantee.ExactlyOnce,
 		IdleTimeout: time.Hour,
 		Shards:      16,
 		Comments:    map[string]string{"probe.v1.ListedNote": "ListedNote is a Note with an index."},

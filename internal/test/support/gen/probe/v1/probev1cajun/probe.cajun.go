@@ -32,9 +32,9 @@ const CounterKind = "probe.v1.Counter"
 type Counter interface {
 	// Add handles calls of the method probe.v1.Counter.Add.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Add(context.Context, *probev1.AddRequest) (*probev1.AddReply, error)
 
 	// AddSure handles calls of the method probe.v1.Counter.AddSure.
@@ -52,8 +52,8 @@ type Counter interface {
 
 	// Get handles calls of the method probe.v1.Counter.Get.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. The method has no side effects.
 	Get(context.Context, *probev1.GetRequest) (*probev1.AddReply, error)
 
 	// Watch follows the sum.
@@ -68,9 +68,8 @@ type Counter interface {
 
 	// Note handles calls of the method probe.v1.Counter.Note.
 	//
-	// Delivery: one-way, at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns once the message is persisted.
+	// Delivery: one-way, at most once. The call returns when the message is sent.
+	// The message may get lost.
 	Note(context.Context, *probev1.AddRequest) error
 
 	// NoteSure handles calls of the method probe.v1.Counter.NoteSure.
@@ -93,9 +92,8 @@ type Counter interface {
 
 	// NoteSlow is retried with long pauses.
 	//
-	// Delivery: one-way, at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns once the message is persisted.
+	// Delivery: one-way, at most once. The call returns when the message is sent.
+	// The message may get lost.
 	NoteSlow(context.Context, *probev1.AddRequest) error
 }
 
@@ -141,7 +139,7 @@ func NewCounterPid(from cajun.Caller, key string) CounterPid {
 	return CounterPid{cajun.NewPid(from, counterKind, key)}
 }
 
-// Add calls [Counter.Add].
+// Add calls [Counter.Add] with at-most-once delivery.
 func (p CounterPid) Add(ctx context.Context, req *probev1.AddRequest) (*probev1.AddReply, error) {
 	return counter_Add.Call(ctx, p.Pid, req)
 }
@@ -156,7 +154,7 @@ func (p CounterPid) AddOnce(ctx context.Context, req *probev1.AddRequest) (*prob
 	return counter_AddOnce.Call(ctx, p.Pid, req)
 }
 
-// Get calls [Counter.Get].
+// Get calls [Counter.Get] with at-most-once delivery.
 func (p CounterPid) Get(ctx context.Context, req *probev1.GetRequest) (*probev1.AddReply, error) {
 	return counter_Get.Call(ctx, p.Pid, req)
 }
@@ -166,7 +164,8 @@ func (p CounterPid) Watch(ctx context.Context, req *probev1.GetRequest) (iter.Se
 	return counter_Watch.Open(ctx, p.Pid, req)
 }
 
-// Note calls [Counter.Note], without waiting for the handler.
+// Note calls [Counter.Note] with at-most-once delivery, without waiting for
+// the handler.
 func (p CounterPid) Note(ctx context.Context, req *probev1.AddRequest) error {
 	return counter_Note.Send(ctx, p.Pid, req)
 }
@@ -183,7 +182,8 @@ func (p CounterPid) NoteOnce(ctx context.Context, req *probev1.AddRequest) error
 	return counter_NoteOnce.Send(ctx, p.Pid, req)
 }
 
-// NoteSlow calls [Counter.NoteSlow], without waiting for the handler.
+// NoteSlow calls [Counter.NoteSlow] with at-most-once delivery, without
+// waiting for the handler.
 func (p CounterPid) NoteSlow(ctx context.Context, req *probev1.AddRequest) error {
 	return counter_NoteSlow.Send(ctx, p.Pid, req)
 }
@@ -244,6 +244,7 @@ var (
 		Name:            CounterKind,
 		Schema:          &probev1.File_probe_v1_probe_proto,
 		PidMethods:      counterPidMethods{},
+		Delivery:        guarantee.AtMostOnce,
 		IdleTimeout:     2 * time.Second,
 		MailboxCapacity: 4,
 		Shards:          64,

@@ -227,9 +227,9 @@ const TrayKind = "probe.v1.Tray"
 type Tray interface {
 	// Write handles calls of the method probe.v1.Tray.Write.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Write(context.Context, *probev1.ShelfRequest) (*probev1.ShelfReply, error)
 }
 
@@ -266,7 +266,7 @@ func NewTrayPid(from cajun.Caller, key string) TrayPid {
 	return TrayPid{cajun.NewPid(from, trayKind, key)}
 }
 
-// Write calls [Tray.Write].
+// Write calls [Tray.Write] with exactly-once delivery.
 func (p TrayPid) Write(ctx context.Context, req *probev1.ShelfRequest) (*probev1.ShelfReply, error) {
 	return tray_Write.Call(ctx, p.Pid, req)
 }
@@ -316,10 +316,11 @@ func (UnimplementedTray) Write(context.Context, *probev1.ShelfRequest) (*probev1
 // declared in probe/v1/shelf.proto.
 var (
 	trayKind = &cajun.Kind{
-		Name:   TrayKind,
-		Schema: &probev1.File_probe_v1_shelf_proto,
-		TTL:    24 * time.Hour,
-		Shards: 2,
+		Name:     TrayKind,
+		Schema:   &probev1.File_probe_v1_shelf_proto,
+		Delivery: guarantee.ExactlyOnce,
+		TTL:      24 * time.Hour,
+		Shards:   2,
 		Comments: map[string]string{
 			"probe.v1.ShelfRequest.function": "The number of the test's function.",
 			"probe.v1.Tray":                  "Tray is a Shelf that is deleted when it is not used.",

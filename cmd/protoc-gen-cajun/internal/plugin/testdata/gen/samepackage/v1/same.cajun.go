@@ -7,6 +7,7 @@ import (
 	"context"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // This constant does not compile if the generated code does not match the
@@ -26,9 +27,9 @@ const RoomKind = "golden.samepackage.v1.Room"
 type Room interface {
 	// Enter handles calls of the method golden.samepackage.v1.Room.Enter.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Enter(context.Context, *EnterRequest) (*EnterResponse, error)
 }
 
@@ -65,7 +66,7 @@ func NewRoomPid(from cajun.Caller, key string) RoomPid {
 	return RoomPid{cajun.NewPid(from, roomKind, key)}
 }
 
-// Enter calls [Room.Enter].
+// Enter calls [Room.Enter] with exactly-once delivery.
 func (p RoomPid) Enter(ctx context.Context, req *EnterRequest) (*EnterResponse, error) {
 	return room_Enter.Call(ctx, p.Pid, req)
 }
@@ -93,6 +94,7 @@ var (
 	roomKind = &cajun.Kind{
 		Name:     RoomKind,
 		Schema:   &File_golden_samepackage_v1_same_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.samepackage.v1.Room": "Room is generated with package_suffix= beside its messages."},
 	}
 	room_Enter = cajun.NewMethod[*EnterRequest, *EnterResponse](roomKind, "Enter", cajun.MethodOptions{})

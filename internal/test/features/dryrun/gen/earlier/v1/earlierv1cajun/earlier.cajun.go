@@ -9,6 +9,7 @@ import (
 	"context"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
 	earlierv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/earlier/v1"
 )
 
@@ -29,9 +30,9 @@ const ShelfKind = "lab.earlier.v1.Shelf"
 type Shelf interface {
 	// Put handles calls of the method lab.earlier.v1.Shelf.Put.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Put(context.Context, *earlierv1.ShelfRow) (*earlierv1.ShelfRow, error)
 }
 
@@ -69,7 +70,7 @@ func NewShelfPid(from cajun.Caller, key string) ShelfPid {
 	return ShelfPid{cajun.NewPid(from, shelfKind, key)}
 }
 
-// Put calls [Shelf.Put].
+// Put calls [Shelf.Put] with exactly-once delivery.
 func (p ShelfPid) Put(ctx context.Context, req *earlierv1.ShelfRow) (*earlierv1.ShelfRow, error) {
 	return shelf_Put.Call(ctx, p.Pid, req)
 }
@@ -116,6 +117,7 @@ var (
 		Name:     ShelfKind,
 		Schema:   &earlierv1.File_lab_earlier_v1_earlier_proto,
 		Aliases:  []string{"probe.v1.Shelf"},
+		Delivery: guarantee.ExactlyOnce,
 		Shards:   8,
 		Comments: map[string]string{"lab.earlier.v1.Shelf": "Shelf is probe.v1.Shelf in a program whose rows have no ttl, and other types."},
 	}

@@ -9,6 +9,7 @@ import (
 	"context"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
 	shapesv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/shapes/v1"
 	"google.golang.org/protobuf/types/known/structpb"
 	"google.golang.org/protobuf/types/known/wrapperspb"
@@ -31,23 +32,23 @@ const MirrorKind = "lab.shapes.v1.Mirror"
 type Mirror interface {
 	// Keep handles calls of the method lab.shapes.v1.Mirror.Keep.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Keep(context.Context, *shapesv1.Shape) (*shapesv1.Shape, error)
 
 	// Number handles calls of the method lab.shapes.v1.Mirror.Number.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Number(context.Context, *shapesv1.Numbered) (*shapesv1.Numbered, error)
 
 	// Count handles calls of the method lab.shapes.v1.Mirror.Count.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Count(context.Context, *wrapperspb.Int64Value) (*wrapperspb.Int64Value, error)
 }
 
@@ -87,17 +88,17 @@ func NewMirrorPid(from cajun.Caller, key string) MirrorPid {
 	return MirrorPid{cajun.NewPid(from, mirrorKind, key)}
 }
 
-// Keep calls [Mirror.Keep].
+// Keep calls [Mirror.Keep] with exactly-once delivery.
 func (p MirrorPid) Keep(ctx context.Context, req *shapesv1.Shape) (*shapesv1.Shape, error) {
 	return mirror_Keep.Call(ctx, p.Pid, req)
 }
 
-// Number calls [Mirror.Number].
+// Number calls [Mirror.Number] with exactly-once delivery.
 func (p MirrorPid) Number(ctx context.Context, req *shapesv1.Numbered) (*shapesv1.Numbered, error) {
 	return mirror_Number.Call(ctx, p.Pid, req)
 }
 
-// Count calls [Mirror.Count].
+// Count calls [Mirror.Count] with exactly-once delivery.
 func (p MirrorPid) Count(ctx context.Context, req *wrapperspb.Int64Value) (*wrapperspb.Int64Value, error) {
 	return mirror_Count.Call(ctx, p.Pid, req)
 }
@@ -133,6 +134,7 @@ var (
 	mirrorKind = &cajun.Kind{
 		Name:     MirrorKind,
 		Schema:   &shapesv1.File_lab_shapes_v1_shapes_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Shards:   1,
 		Comments: map[string]string{"lab.shapes.v1.Mirror": "Mirror returns its requests."},
 	}

@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: wallet/v1/wallet.proto
 
-// A kind before its switch to durable_actor.
+// A kind with a state that declares neither delivery nor undo.
 
 package walletv1
 

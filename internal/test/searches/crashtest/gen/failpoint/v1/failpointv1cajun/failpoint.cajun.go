@@ -32,24 +32,24 @@ const ScribeKind = "failpoint.v1.Scribe"
 type Scribe interface {
 	// Enter makes one entry.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Enter(context.Context, *failpointv1.EnterRequest) (*failpointv1.EnterReply, error)
 
 	// Chain makes one entry, and calls Chain of the next scribe before it returns. All of them have the
 	// entry then, or none.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Chain(context.Context, *failpointv1.ChainRequest) (*failpointv1.ChainReply, error)
 
 	// Post makes one entry and sends numbered notes to other scribes.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Post(context.Context, *failpointv1.PostRequest) (*failpointv1.PostReply, error)
 
 	// Note is a numbered message.
@@ -64,15 +64,14 @@ type Scribe interface {
 	// Ring is called by timers. It sends a note to a witness, because reading the scribe itself would
 	// load it into memory.
 	//
-	// Delivery: one-way, at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns once the message is persisted.
+	// Delivery: one-way, at most once. The call returns when the message is sent.
+	// The message may get lost.
 	Ring(context.Context, *failpointv1.RingRequest) error
 
 	// Read returns the whole state.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. The method has no side effects.
 	Read(context.Context, *failpointv1.ReadRequest) (*failpointv1.ScribeState, error)
 }
 
@@ -115,17 +114,17 @@ func NewScribePid(from cajun.Caller, key string) ScribePid {
 	return ScribePid{cajun.NewPid(from, scribeKind, key)}
 }
 
-// Enter calls [Scribe.Enter].
+// Enter calls [Scribe.Enter] with at-most-once delivery.
 func (p ScribePid) Enter(ctx context.Context, req *failpointv1.EnterRequest) (*failpointv1.EnterReply, error) {
 	return scribe_Enter.Call(ctx, p.Pid, req)
 }
 
-// Chain calls [Scribe.Chain].
+// Chain calls [Scribe.Chain] with at-most-once delivery.
 func (p ScribePid) Chain(ctx context.Context, req *failpointv1.ChainRequest) (*failpointv1.ChainReply, error) {
 	return scribe_Chain.Call(ctx, p.Pid, req)
 }
 
-// Post calls [Scribe.Post].
+// Post calls [Scribe.Post] with at-most-once delivery.
 func (p ScribePid) Post(ctx context.Context, req *failpointv1.PostRequest) (*failpointv1.PostReply, error) {
 	return scribe_Post.Call(ctx, p.Pid, req)
 }
@@ -136,12 +135,13 @@ func (p ScribePid) Note(ctx context.Context, req *failpointv1.NoteRequest) error
 	return scribe_Note.Send(ctx, p.Pid, req)
 }
 
-// Ring calls [Scribe.Ring], without waiting for the handler.
+// Ring calls [Scribe.Ring] with at-most-once delivery, without waiting for the
+// handler.
 func (p ScribePid) Ring(ctx context.Context, req *failpointv1.RingRequest) error {
 	return scribe_Ring.Send(ctx, p.Pid, req)
 }
 
-// Read calls [Scribe.Read].
+// Read calls [Scribe.Read] with at-most-once delivery.
 func (p ScribePid) Read(ctx context.Context, req *failpointv1.ReadRequest) (*failpointv1.ScribeState, error) {
 	return scribe_Read.Call(ctx, p.Pid, req)
 }
@@ -190,6 +190,7 @@ var (
 		Name:        ScribeKind,
 		Schema:      &failpointv1.File_failpoint_v1_failpoint_proto,
 		PidMethods:  scribePidMethods{},
+		Delivery:    guarantee.AtMostOnce,
 		IdleTimeout: time.Second,
 		Shards:      16,
 		Comments: map[string]string{

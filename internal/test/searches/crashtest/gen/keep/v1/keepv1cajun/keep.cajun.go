@@ -52,8 +52,9 @@ type Keeper interface {
 
 	// Get handles calls of the method keep.v1.Keeper.Get.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Get(context.Context, *keepv1.GetRequest) (*keepv1.KeeperState, error)
 
 	// Later adds a number, for a message or a timer.
@@ -139,7 +140,7 @@ func (p KeeperPid) Move(ctx context.Context, req *keepv1.AddRequest) (*keepv1.Ad
 	return keeper_Move.Call(ctx, p.Pid, req)
 }
 
-// Get calls [Keeper.Get].
+// Get calls [Keeper.Get] with at-least-once delivery.
 func (p KeeperPid) Get(ctx context.Context, req *keepv1.GetRequest) (*keepv1.KeeperState, error) {
 	return keeper_Get.Call(ctx, p.Pid, req)
 }
@@ -221,6 +222,7 @@ var (
 			{Name: "1:int", Fields: "sum"},
 		},
 		PidMethods: keeperPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Shards:     8,
 		Comments: map[string]string{
 			"keep.v1.Keeper":          "Keeper stores everything that an actor can store.",
@@ -334,6 +336,7 @@ var (
 	guestKind = &cajun.Kind{
 		Name:     GuestKind,
 		Schema:   &keepv1.File_keep_v1_keep_proto,
+		Delivery: guarantee.ExactlyOnce,
 		TTL:      24 * time.Hour,
 		Shards:   2,
 		Comments: map[string]string{"keep.v1.Guest": "Guest is deleted if nobody uses it for a day."},

@@ -260,7 +260,7 @@ var (
 // PocketKind is the full name of the service Pocket.
 const PocketKind = "golden.durable.v1.Pocket"
 
-// Pocket has no default. Only Add and Tip get a warning.
+// Pocket has the same defaults as Wallet, because it has a state.
 //
 // Implement [PocketHandlers] and [PocketProcesses], and register both types
 // with [HostPocket]. Call actors with [PocketPid]. The runtime runs one call
@@ -269,22 +269,25 @@ const PocketKind = "golden.durable.v1.Pocket"
 type Pocket interface {
 	// Add handles calls of the method golden.durable.v1.Pocket.Add.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Add(context.Context, *durablev1.Coins) (*durablev1.Coins, error)
 
 	// Tip handles calls of the method golden.durable.v1.Pocket.Tip.
 	//
-	// Delivery: one-way, at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns once the message is persisted.
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times, but only one run commits. If the
+	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
+	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
 	Tip(context.Context, *durablev1.Coins) error
 
 	// Count handles calls of the method golden.durable.v1.Pocket.Count.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Count(context.Context, *durablev1.Coins) (*durablev1.Coins, error)
 
 	// Shake handles calls of the method golden.durable.v1.Pocket.Shake.
@@ -372,17 +375,18 @@ func NewPocketPid(from cajun.Caller, key string) PocketPid {
 	return PocketPid{cajun.NewPid(from, pocketKind, key)}
 }
 
-// Add calls [Pocket.Add].
+// Add calls [Pocket.Add] with exactly-once delivery.
 func (p PocketPid) Add(ctx context.Context, req *durablev1.Coins) (*durablev1.Coins, error) {
 	return pocket_Add.Call(ctx, p.Pid, req)
 }
 
-// Tip calls [Pocket.Tip], without waiting for the handler.
+// Tip calls [Pocket.Tip] with exactly-once delivery, without waiting for the
+// handler.
 func (p PocketPid) Tip(ctx context.Context, req *durablev1.Coins) error {
 	return pocket_Tip.Send(ctx, p.Pid, req)
 }
 
-// Count calls [Pocket.Count].
+// Count calls [Pocket.Count] with at-least-once delivery.
 func (p PocketPid) Count(ctx context.Context, req *durablev1.Coins) (*durablev1.Coins, error) {
 	return pocket_Count.Call(ctx, p.Pid, req)
 }
@@ -457,18 +461,16 @@ var (
 		Name:       PocketKind,
 		Schema:     &durablev1.File_golden_durable_v1_durable_proto,
 		PidMethods: pocketPidMethods{},
-		Comments:   map[string]string{"golden.durable.v1.Pocket": "Pocket has no default. Only Add and Tip get a warning."},
+		Delivery:   guarantee.ExactlyOnce,
+		Comments:   map[string]string{"golden.durable.v1.Pocket": "Pocket has the same defaults as Wallet, because it has a state."},
 	}
 	pocket_Add    = cajun.NewMethod[*durablev1.Coins, *durablev1.Coins](pocketKind, "Add", cajun.MethodOptions{})
 	pocket_Tip    = cajun.NewOneWay[*durablev1.Coins](pocketKind, "Tip", cajun.MethodOptions{})
 	pocket_Count  = cajun.NewMethod[*durablev1.Coins, *durablev1.Coins](pocketKind, "Count", cajun.MethodOptions{NoSideEffects: true})
 	pocket_Shake  = cajun.NewMethod[*durablev1.Coins, *durablev1.Coins](pocketKind, "Shake", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
 	pocket_Follow = cajun.NewStream[*durablev1.Coins, *durablev1.Coins](pocketKind, "Follow", cajun.MethodOptions{})
-	pocket_Sort   = cajun.NewOneWay[*durablev1.Coins](pocketKind, "Sort", cajun.MethodOptions{
-		Delivery: guarantee.ExactlyOnce,
-		Queue:    &cajun.QueueOptions{},
-	})
-	pocket_Spend = cajun.NewOneWay[*durablev1.Coins](pocketKind, "Spend", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	pocket_Sort   = cajun.NewOneWay[*durablev1.Coins](pocketKind, "Sort", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
+	pocket_Spend  = cajun.NewOneWay[*durablev1.Coins](pocketKind, "Spend", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
 
 // pocketPidMethods lets cajun.Watch and cajun.QueueOf recognize the methods of
@@ -486,7 +488,7 @@ func (pocketPidMethods) List() []any {
 // HandKind is the full name of the service Hand.
 const HandKind = "golden.durable.v1.Hand"
 
-// Hand has no state that its method could change.
+// Hand has no state, so the calling node chooses the level.
 //
 // Implement this interface and register the type with [HostHand]. Call actors
 // with [HandPid]. The runtime runs one call of an actor at a time. An error
@@ -551,7 +553,7 @@ var (
 	handKind = &cajun.Kind{
 		Name:     HandKind,
 		Schema:   &durablev1.File_golden_durable_v1_durable_proto,
-		Comments: map[string]string{"golden.durable.v1.Hand": "Hand has no state that its method could change."},
+		Comments: map[string]string{"golden.durable.v1.Hand": "Hand has no state, so the calling node chooses the level."},
 	}
 	hand_Wave = cajun.NewMethod[*durablev1.Coins, *durablev1.Coins](handKind, "Wave", cajun.MethodOptions{})
 )

@@ -36,16 +36,16 @@ const ForeignKind = "golden.foreign.v1.Foreign"
 type Foreign interface {
 	// Known handles calls of the method golden.foreign.v1.Foreign.Known.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Known(context.Context, *wrapperspb.StringValue) (*emptypb.Empty, error)
 
 	// Contexts handles calls of the method golden.foreign.v1.Foreign.Contexts.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Contexts(context.Context, *context2.Deadline) (*context3.Deadline, error)
 
 	// Request handles calls of the method golden.foreign.v1.Foreign.Request.
@@ -91,12 +91,12 @@ func NewForeignPid(from cajun.Caller, key string) ForeignPid {
 	return ForeignPid{cajun.NewPid(from, foreignKind, key)}
 }
 
-// Known calls [Foreign.Known].
+// Known calls [Foreign.Known] with exactly-once delivery.
 func (p ForeignPid) Known(ctx context.Context, req *wrapperspb.StringValue) (*emptypb.Empty, error) {
 	return foreign_Known.Call(ctx, p.Pid, req)
 }
 
-// Contexts calls [Foreign.Contexts].
+// Contexts calls [Foreign.Contexts] with exactly-once delivery.
 func (p ForeignPid) Contexts(ctx context.Context, req *context2.Deadline) (*context3.Deadline, error) {
 	return foreign_Contexts.Call(ctx, p.Pid, req)
 }
@@ -137,6 +137,7 @@ var (
 	foreignKind = &cajun.Kind{
 		Name:     ForeignKind,
 		Schema:   &foreignv1.File_golden_foreign_v1_foreign_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.foreign.v1.Foreign": "Foreign declares no message of its own."},
 	}
 	foreign_Known    = cajun.NewMethod[*wrapperspb.StringValue, *emptypb.Empty](foreignKind, "Known", cajun.MethodOptions{})

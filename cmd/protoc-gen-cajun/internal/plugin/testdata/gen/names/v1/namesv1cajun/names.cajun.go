@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	namesv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/names/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // This constant does not compile if the generated code does not match the
@@ -29,16 +30,16 @@ const AKind = "golden.names.v1.A"
 type A interface {
 	// Not the method C of A_B.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	B_C(context.Context, *namesv1.T) (*namesv1.T, error)
 
 	// Not the variable that describes the kind.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Kind(context.Context, *namesv1.T) (*namesv1.T, error)
 }
 
@@ -76,12 +77,12 @@ func NewAPid(from cajun.Caller, key string) APid {
 	return APid{cajun.NewPid(from, aKind, key)}
 }
 
-// B_C calls [A.B_C].
+// B_C calls [A.B_C] with exactly-once delivery.
 func (p APid) B_C(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 	return a_B_C.Call(ctx, p.Pid, req)
 }
 
-// Kind calls [A.Kind].
+// Kind calls [A.Kind] with exactly-once delivery.
 func (p APid) Kind(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 	return a_Kind.Call(ctx, p.Pid, req)
 }
@@ -111,8 +112,9 @@ func (UnimplementedA) Kind(context.Context, *namesv1.T) (*namesv1.T, error) {
 // declared in golden/names/v1/names.proto.
 var (
 	aKind = &cajun.Kind{
-		Name:   AKind,
-		Schema: &namesv1.File_golden_names_v1_names_proto,
+		Name:     AKind,
+		Schema:   &namesv1.File_golden_names_v1_names_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"golden.names.v1.A":      "The type parameter of HostA must not be called A as well.",
 			"golden.names.v1.A.B_C":  "Not the method C of A_B.",

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	namesv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/names/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // This constant does not compile if the generated code does not match the
@@ -29,9 +30,9 @@ const SecondKind = "golden.names.v1.Second"
 type Second interface {
 	// Run handles calls of the method golden.names.v1.Second.Run.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Run(context.Context, *namesv1.T) (*namesv1.T, error)
 }
 
@@ -69,7 +70,7 @@ func NewSecondPid(from cajun.Caller, key string) SecondPid {
 	return SecondPid{cajun.NewPid(from, secondKind, key)}
 }
 
-// Run calls [Second.Run].
+// Run calls [Second.Run] with exactly-once delivery.
 func (p SecondPid) Run(ctx context.Context, req *namesv1.T) (*namesv1.T, error) {
 	return second_Run.Call(ctx, p.Pid, req)
 }
@@ -97,6 +98,7 @@ var (
 	secondKind = &cajun.Kind{
 		Name:     SecondKind,
 		Schema:   &namesv1.File_golden_names_v1_second_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.names.v1.Second": "Second is in the same package as the actors of names.proto."},
 	}
 	second_Run = cajun.NewMethod[*namesv1.T, *namesv1.T](secondKind, "Run", cajun.MethodOptions{})

@@ -37,8 +37,9 @@ type Order interface {
 
 	// Status handles calls of the method process.v1.Order.Status.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. The method has no side effects.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times. The method
+	// has no side effects.
 	Status(context.Context, *processv1.StatusRequest) (*processv1.OrderState, error)
 
 	// Remind handles calls of the method process.v1.Order.Remind.
@@ -112,7 +113,7 @@ func (p OrderPid) Fulfil(ctx context.Context, req *processv1.FulfilRequest) erro
 	return order_Fulfil.Send(ctx, p.Pid, req)
 }
 
-// Status calls [Order.Status].
+// Status calls [Order.Status] with at-least-once delivery.
 func (p OrderPid) Status(ctx context.Context, req *processv1.StatusRequest) (*processv1.OrderState, error) {
 	return order_Status.Call(ctx, p.Pid, req)
 }
@@ -164,6 +165,7 @@ var (
 		Name:       OrderKind,
 		Schema:     &processv1.File_golden_process_v1_process_proto,
 		PidMethods: orderPidMethods{},
+		Delivery:   guarantee.ExactlyOnce,
 		Comments: map[string]string{
 			"process.v1.Order":        "Order is an order of a shop.",
 			"process.v1.Order.Fulfil": "Fulfil charges the card and sends the goods.",

@@ -109,6 +109,7 @@ var (
 	oldKind = &cajun.Kind{
 		Name:     OldKind,
 		Schema:   &oldv1.File_golden_proto2_v1_old_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Shards:   65536,
 		Comments: map[string]string{"golden.proto2.v1.Old": "Old is as old as its file, which is deprecated."},
 	}

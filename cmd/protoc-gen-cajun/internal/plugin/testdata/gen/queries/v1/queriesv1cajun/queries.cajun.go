@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	queriesv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/queries/v1"
+	"github.com/cajun-go/cajun/guarantee"
 )
 
 // This constant does not compile if the generated code does not match the
@@ -152,6 +153,7 @@ var (
 			{Name: "4:bytes,5:bytes,7.1:float?,1:int", Fields: "bytes, type, owner.time, books"},
 			{Name: "9:fixed,10:sint,11.1:bytes", Fields: "library_kind, from, name.value"},
 		},
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.queries.v1.Library": "Library can be found by many fields, some of which have names that the generated code uses itself."},
 	}
 )
@@ -263,6 +265,7 @@ var (
 			{Name: "!=3:int,4.1:float?", Fields: "number, owner.time"},
 		},
 		Home:     "city",
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.queries.v1.Branch": "Branch has indexes within its home, and several fields that are unique together."},
 	}
 )
@@ -345,6 +348,7 @@ var (
 			{Name: "2:bytes,1:bytes", Fields: "name, home"},
 			{Name: "!1:bytes,2:bytes", Fields: "home, name"},
 		},
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.queries.v1.Reader": "Reader has no homes, so home is a field like all others."},
 	}
 )

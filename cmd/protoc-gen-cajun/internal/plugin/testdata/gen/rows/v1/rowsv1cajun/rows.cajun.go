@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	self2 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/rows/self/v1"
 	rowsv1 "github.com/cajun-go/cajun/cmd/protoc-gen-cajun/internal/plugin/testdata/gen/rows/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"google.golang.org/protobuf/types/known/emptypb"
 )
 
@@ -32,9 +33,9 @@ const ArchiveKind = "golden.rows.v1.Archive"
 type Archive interface {
 	// Run handles calls of the method golden.rows.v1.Archive.Run.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Run(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 }
 
@@ -72,7 +73,7 @@ func NewArchivePid(from cajun.Caller, key string) ArchivePid {
 	return ArchivePid{cajun.NewPid(from, archiveKind, key)}
 }
 
-// Run calls [Archive.Run].
+// Run calls [Archive.Run] with exactly-once delivery.
 func (p ArchivePid) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) {
 	return archive_Run.Call(ctx, p.Pid, req)
 }
@@ -149,6 +150,7 @@ var (
 	archiveKind = &cajun.Kind{
 		Name:     ArchiveKind,
 		Schema:   &rowsv1.File_golden_rows_v1_rows_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.rows.v1.Archive": "Archive has a collection for each type of key. Its messages have the opaque API."},
 	}
 	archive_Run = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](archiveKind, "Run", cajun.MethodOptions{})
@@ -166,9 +168,9 @@ const GuestKind = "golden.rows.v1.Guest"
 type Guest interface {
 	// Run handles calls of the method golden.rows.v1.Guest.Run.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Run(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 }
 
@@ -206,7 +208,7 @@ func NewGuestPid(from cajun.Caller, key string) GuestPid {
 	return GuestPid{cajun.NewPid(from, guestKind, key)}
 }
 
-// Run calls [Guest.Run].
+// Run calls [Guest.Run] with exactly-once delivery.
 func (p GuestPid) Run(ctx context.Context, req *emptypb.Empty) (*emptypb.Empty, error) {
 	return guest_Run.Call(ctx, p.Pid, req)
 }
@@ -252,6 +254,7 @@ var (
 	guestKind = &cajun.Kind{
 		Name:     GuestKind,
 		Schema:   &rowsv1.File_golden_rows_v1_rows_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Comments: map[string]string{"golden.rows.v1.Guest": "Guest has collections that a proto2 file of another package declares."},
 	}
 	guest_Run = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](guestKind, "Run", cajun.MethodOptions{})

@@ -96,9 +96,10 @@ func (UnimplementedLedger) Add(context.Context, *upgradev0.AddRequest) (*upgrade
 // declared in golden/upgrade/v0/ledger.proto.
 var (
 	ledgerKind = &cajun.Kind{
-		Name:   LedgerKind,
-		Schema: &upgradev0.File_golden_upgrade_v0_ledger_proto,
-		Shards: 32,
+		Name:     LedgerKind,
+		Schema:   &upgradev0.File_golden_upgrade_v0_ledger_proto,
+		Delivery: guarantee.ExactlyOnce,
+		Shards:   32,
 	}
 	ledger_Add = cajun.NewMethod[*upgradev0.AddRequest, *upgradev0.AddReply](ledgerKind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )

@@ -117,6 +117,7 @@ var (
 		Name:     LedgerKind,
 		Schema:   &upgradev1.File_golden_upgrade_v1_ledger_proto,
 		Aliases:  []string{"golden.upgrade.v0.Ledger"},
+		Delivery: guarantee.ExactlyOnce,
 		Shards:   32,
 		Comments: map[string]string{"golden.upgrade.v1.Ledger": "Ledger has the actors of its first generation, with a new field in every message and a new method."},
 	}

@@ -8,6 +8,7 @@ import (
 	"context"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
 	walletv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/wallet/v1"
 )
 
@@ -28,16 +29,16 @@ const WalletKind = "wallet.v1.Wallet"
 type Wallet interface {
 	// Deposit handles calls of the method wallet.v1.Wallet.Deposit.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Deposit(context.Context, *walletv1.Amount) (*walletv1.Receipt, error)
 
 	// Tip is the same as Deposit, for other callers.
 	//
-	// Delivery: at most once, unless the node sets another level with
-	// [cajun.WithDelivery]. At most once, a call from a handler does not belong to
-	// that handler's transaction.
+	// Delivery: exactly once. The runtime retries the call until it gets an answer
+	// or the deadline passes. The handler may run several times, but only one run
+	// commits.
 	Tip(context.Context, *walletv1.Amount) (*walletv1.Receipt, error)
 }
 
@@ -76,12 +77,12 @@ func NewWalletPid(from cajun.Caller, key string) WalletPid {
 	return WalletPid{cajun.NewPid(from, walletKind, key)}
 }
 
-// Deposit calls [Wallet.Deposit].
+// Deposit calls [Wallet.Deposit] with exactly-once delivery.
 func (p WalletPid) Deposit(ctx context.Context, req *walletv1.Amount) (*walletv1.Receipt, error) {
 	return wallet_Deposit.Call(ctx, p.Pid, req)
 }
 
-// Tip calls [Wallet.Tip].
+// Tip calls [Wallet.Tip] with exactly-once delivery.
 func (p WalletPid) Tip(ctx context.Context, req *walletv1.Amount) (*walletv1.Receipt, error) {
 	return wallet_Tip.Call(ctx, p.Pid, req)
 }
@@ -113,6 +114,7 @@ var (
 	walletKind = &cajun.Kind{
 		Name:     WalletKind,
 		Schema:   &walletv1.File_wallet_v1_wallet_proto,
+		Delivery: guarantee.ExactlyOnce,
 		Shards:   8,
 		Comments: map[string]string{"wallet.v1.Wallet.Tip": "Tip is the same as Deposit, for other callers."},
 	}
