@@ -36,10 +36,17 @@ func (t *transport) Open(ctx context.Context, cfg link.Config) (link.Endpoint, e
 		cfg.Logger = slog.New(slog.DiscardHandler)
 	}
 	if cfg.ClientOnly {
+		if err := t.checkTrust(ctx, &cfg, nil); err != nil {
+			return nil, err
+		}
 		return &endpoint{peers: newPeers(t, cfg, "")}, nil
 	}
 	s, err := listen(ctx, &cfg, t.network(&cfg))
 	if err != nil {
+		return nil, err
+	}
+	if err := t.checkTrust(ctx, &cfg, s); err != nil {
+		_ = s.listener.Close()
 		return nil, err
 	}
 	e := &endpoint{peers: newPeers(t, cfg, s.address), server: s}

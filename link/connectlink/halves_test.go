@@ -90,8 +90,7 @@ func TestSendBelongsToReceive(t *testing.T) {
 	other := mutualTLS(t)
 	node := openNode(t, "node", func(c *link.Config) {
 		c.TLS = mine.Clone()
-		c.TLS.ClientCAs = nil
-		c.TLS.ClientAuth = tls.RequireAnyClientCert
+		c.TLS.ClientCAs = authoritiesOf(t, mine, other)
 	})
 	call := func(spec connect.Spec, certificate *tls.Config) connect.ClientStream {
 		t.Helper()
@@ -173,8 +172,7 @@ func TestCertificateChangesWhileDialing(t *testing.T) {
 	second := mutualTLS(t)
 	node := openNode(t, "node", func(c *link.Config) {
 		c.TLS = first.Clone()
-		c.TLS.ClientCAs = nil
-		c.TLS.ClientAuth = tls.RequireAnyClientCert
+		c.TLS.ClientCAs = authoritiesOf(t, first, second)
 	})
 	shown := 0
 	dialer := openNode(t, "dialer", func(c *link.Config) {

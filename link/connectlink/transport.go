@@ -21,8 +21,8 @@
 // stream of that session. Therefore the link listens on loopback, unless Config.TLS is set or Config.Insecure allows
 // another address.
 //
-// Mutual TLS needs ClientCAs, and ClientAuth set to tls.RequireAndVerifyClientCert. Then only holders of a certificate
-// of the cluster can connect. The link does not check which of these holders uses which session.
+// With Config.TLS, both ends verify each other, so only holders of a certificate of the cluster can connect. The link
+// does not check which of these holders uses which session.
 //
 // # Failure
 //

@@ -137,6 +137,9 @@ func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
 			log := new(logBuffer)
 			start := func(config *tls.Config, opts ...cajun.Option) *cajun.Node {
 				t.Helper()
+				if c.clients == tls.NoClientCert {
+					opts = append(opts, cajun.WithInsecureListen())
+				}
 				n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithTLS(config),
 					cajun.WithCallTimeout(10*time.Second), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))...)
 				if err != nil {
@@ -252,9 +255,10 @@ func TestErrorExplainsFailedConnection(t *testing.T) {
 	t.Cleanup(func() { meta.Close() })
 	s := newStage()
 	valid := time.Now().Add(time.Hour)
+	records := memstate.New()
 	start := func(opts ...cajun.Option) *cajun.Node {
 		t.Helper()
-		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(memstate.New()), cajun.WithCallTimeout(5*time.Second))...)
+		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithCallTimeout(5*time.Second))...)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -285,9 +289,10 @@ func TestErrorsNameRefusedCertificate(t *testing.T) {
 	s := newStage()
 	valid := time.Now().Add(time.Hour)
 	t.Cleanup(func() { meta.Close() })
+	records := memstate.New()
 	start := func(config *tls.Config, opts ...cajun.Option) *cajun.Node {
 		t.Helper()
-		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(memstate.New()), cajun.WithTLS(config), cajun.WithCallTimeout(300*time.Millisecond))...)
+		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithTLS(config), cajun.WithCallTimeout(300*time.Millisecond))...)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -95,8 +95,9 @@ func TestNodesOverTLS(t *testing.T) {
 	}
 	trusting := config.Clone()
 	trusting.ClientCAs = nil
+	trusting.RootCAs = nil
 	if _, err := cajun.Start(testContext(t), cajun.WithMetadata(meta), cajun.WithState(records), s.options(), cajun.WithTLS(trusting)); err == nil || !strings.Contains(err.Error(), "ClientCAs") {
-		t.Errorf("Start with client certificates but no ClientCAs returned %v, want an error", err)
+		t.Errorf("Start with client certificates but no authorities returned %v, want an error", err)
 	}
 	_, err := cajun.Start(testContext(t), cajun.WithMetadata(meta), cajun.WithState(records), s.options(), cajun.WithListen("0.0.0.0:0"))
 	if err == nil || !strings.Contains(err.Error(), "WithTLS") || !strings.Contains(err.Error(), "WithInsecureListen") {
