@@ -13,7 +13,7 @@ import (
 )
 
 func newDoctor(connect operate.Connector) *cobra.Command {
-	var cluster, strict bool
+	var cluster, accept bool
 	var revision string
 	cmd := &cobra.Command{
 		Use:   "doctor [directory]",
@@ -48,13 +48,13 @@ A comparison downloads any Go modules that it needs and that are not in the modu
 With -o json, the output is a single JSON object.
 
 doctor never modifies the project, and prints each problem with a fix. The exit code is 1 if
-there are problems. Warnings and hints do not affect it, except that --strict also fails on
-warnings in the plan.`,
-		Example: "  cajun doctor\n  cajun doctor ./shop --against v1.2.0\n  cajun doctor --against origin/main --strict",
+there are problems, or if the plan has warnings. After you have reviewed these warnings, accept
+them with --accept. Hints and warnings outside the plan do not affect the exit code.`,
+		Example: "  cajun doctor\n  cajun doctor ./shop --against v1.2.0\n  cajun doctor --against origin/main --accept",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if strict && !cluster && revision == "" {
-				return errors.New("--strict checks the deployment plan: add --against or --cluster")
+			if accept && !cluster && revision == "" {
+				return errors.New("--accept accepts a deployment plan: add --against or --cluster")
 			}
 			dir := "."
 			if len(args) > 0 {
@@ -66,7 +66,7 @@ warnings in the plan.`,
 			}
 			compared, err := checkStates(cmd, connect, dir, cluster, revision)
 			report.Findings, report.Hints = append(report.Findings, compared.Findings...), append(report.Hints, compared.Hints...)
-			outcome := errors.Join(reasonToFail(report, compared, strict), err)
+			outcome := errors.Join(reasonToFail(report, compared, accept), err)
 
 			if output := cmd.Flag("output"); output != nil && output.Value.String() == "json" {
 				return errors.Join(outcome, printDoctorJSON(cmd.OutOrStdout(), dir, report, compared, err, outcome == nil))
@@ -82,18 +82,18 @@ warnings in the plan.`,
 		"compare the proto files with the data stored in a running cluster")
 	cmd.Flags().StringVar(&revision, "against", "",
 		"compare the proto files with a git `revision`, such as the last release tag")
-	cmd.Flags().BoolVar(&strict, "strict", false,
-		"exit with code 1 if the plan has warnings, such as a change that loses or exposes data")
+	cmd.Flags().BoolVar(&accept, "accept", false,
+		"accept the warnings of a reviewed plan, such as a change that loses or exposes data")
 	return cmd
 }
 
 // reasonToFail returns the error for the findings of a report, or nil if the exit code is 0.
-func reasonToFail(report doctor.Report, compared doctor.Comparison, strict bool) error {
+func reasonToFail(report doctor.Report, compared doctor.Comparison, accept bool) error {
 	if n := len(report.Findings); n > 0 {
 		return fmt.Errorf("problems found: %d", n)
 	}
-	if n := compared.Count(doctor.Warning); strict && n > 0 {
-		return fmt.Errorf("warnings in the plan: %d", n)
+	if n := compared.Count(doctor.Warning); n > 0 && !accept {
+		return fmt.Errorf("the plan is not accepted: fix its warnings (%d), or review them and run again with --accept", n)
 	}
 	return nil
 }
@@ -107,7 +107,7 @@ func printReport(w io.Writer, dir string, report doctor.Report, compared doctor.
 	}
 
 	if n := compared.Count(doctor.Warning); n > 0 {
-		fmt.Fprintf(w, "warnings in the plan: %d; review them before you deploy (with --strict, they make the exit code 1)\n", n)
+		fmt.Fprintf(w, "warnings in the plan: %d; review them before you deploy\n", n)
 	} else {
 		printAllClear(w, report, compared)
 	}

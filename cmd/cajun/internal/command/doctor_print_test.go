@@ -35,25 +35,30 @@ shop.proto:3:1: warning: shop.Bill removes State.credit; values are lost
 
 main.go:1:1: hint: something else
   read it
-warnings in the plan: 1; review them before you deploy (with --strict, they make the exit code 1)
+warnings in the plan: 1; review them before you deploy
 `
 	if out.String() != want {
 		t.Errorf("got\n%s\nwant\n%s", &out, want)
 	}
 }
 
-func TestStrictFailsOnlyForWarningsInPlan(t *testing.T) {
+func TestWarningsInPlanFailUnlessAccepted(t *testing.T) {
 	report, compared := planWithWarning()
-	if err := reasonToFail(report, compared, false); err != nil {
-		t.Errorf("without --strict: %v", err)
+	if err := reasonToFail(report, compared, false); err == nil || !strings.Contains(err.Error(), "--accept") {
+		t.Errorf("without --accept: %v", err)
 	}
-	if reasonToFail(report, compared, true) == nil {
-		t.Error("--strict accepts a warning in the plan")
+	if err := reasonToFail(report, compared, true); err != nil {
+		t.Errorf("with --accept: %v", err)
 	}
 
 	compared.Plan = compared.Plan[1:]
-	if err := reasonToFail(report, compared, true); err != nil {
+	if err := reasonToFail(report, compared, false); err != nil {
 		t.Errorf("with a harmless edit and hints: %v", err)
+	}
+
+	report.Findings = []doctor.Finding{{Wrong: "nodes will not start"}}
+	if reasonToFail(report, compared, true) == nil {
+		t.Error("--accept accepts a problem")
 	}
 }
 
