@@ -37,6 +37,10 @@ func (s Space) Prefix() string { return s.root }
 // ClusterID returns the key of the cluster's ID, which is written once.
 func (s Space) ClusterID() string { return s.root + "clusterid" }
 
+// Unbound returns the key that exists from the creation of the cluster's ID until a state store has that ID. Only then may a node
+// start on an empty state store.
+func (s Space) Unbound() string { return s.root + "unbound" }
+
 // Secret returns the key of the random bytes with which nodes sign approvals. A copy of the cluster gets new ones.
 func (s Space) Secret() string { return s.root + "secret" }
 

@@ -35,6 +35,7 @@ func TestKeys(t *testing.T) {
 	for got, want := range map[string]string{
 		s.Prefix():             "/cajun/c/",
 		s.ClusterID():          "/cajun/c/clusterid",
+		s.Unbound():            "/cajun/c/unbound",
 		s.Leader():             "/cajun/c/leader",
 		s.Members():            "/cajun/c/members/",
 		s.Member("s1"):         "/cajun/c/members/s1",

@@ -7,8 +7,6 @@ import (
 	"maps"
 	"slices"
 
-	"google.golang.org/protobuf/reflect/protoreflect"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
@@ -21,6 +19,9 @@ import (
 
 // hostKinds fills n.hosted and n.declared.
 func (n *Parts) hostKinds(ctx context.Context) error {
+	if err := n.refuseMovedKinds(ctx); err != nil {
+		return err
+	}
 	identities, err := n.registerKinds(ctx)
 	if err != nil {
 		return err
@@ -40,9 +41,6 @@ func (n *Parts) hostKinds(ctx context.Context) error {
 		host := n.host(n.config.Hosts[i])
 		n.declared[identity] = actor.Declare(host).Schemas(n.withRunning(earlier[identity], identity))
 		n.hosted[identity] = actor.NewHosted(host, identity, n.declared[identity][declared.Service].GetService())
-		if earlier[identity].Services() == nil && n.config.State != nil {
-			n.newKinds = append(n.newKinds, identity)
-		}
 	}
 	return nil
 }
@@ -122,18 +120,6 @@ func (n *Parts) earlierPrograms(ctx context.Context, identities []string) (map[s
 		return nil, err
 	}
 	return n.adoptPublished(ctx, identities, declared.ByKind(services))
-}
-
-// warnOfNamesakes warns if a new kind looks like an earlier one in another package.
-func (n *Parts) warnOfNamesakes() {
-	for _, old := range n.table.Kinds() {
-		for _, identity := range n.newKinds {
-			if n.hosted[old.Identity] == nil && protoreflect.FullName(old.Identity).Name() == protoreflect.FullName(identity).Name() {
-				n.logger.Warn("this actor type is new, so its actors begin empty: if it is the other type with a new package, "+
-					"stop this program, and add the old name as an alias", "kind", identity, "other", old.Identity)
-			}
-		}
-	}
 }
 
 // placedKinds returns the hosted kinds for package placement.

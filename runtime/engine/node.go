@@ -49,9 +49,8 @@ type Parts struct {
 
 	// hosted are the kinds that this node hosts, by identity.
 	hosted map[string]*actor.Hosted
-	// declared has their schemas, and newKinds the identities of those of which no earlier program is known.
+	// declared has their schemas.
 	declared map[string]map[declared.Part]*statev1.StateSchema
-	newKinds []string
 	schemas  schema.Publisher
 	metrics  *telemetry.Recorder // nil without metrics
 	tracer   *telemetry.Tracer   // nil without traces

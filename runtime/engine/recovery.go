@@ -31,9 +31,26 @@ func (n *Parts) bindState(ctx context.Context) error {
 	}
 	err = n.config.State.Bind(ctx, id)
 	if other := new(state.ClusterError); errors.As(err, &other) {
-		return fmt.Errorf("%w; if the metadata store was lost and has got a new ID since, see docs/backup.md", err)
+		return fmt.Errorf("%w: check the addresses of both stores; if the metadata store was lost and has got a new ID since, "+
+			"see docs/backup.md", err)
 	}
-	return err
+	if err != nil {
+		return err
+	}
+	return n.noteBound(ctx)
+}
+
+// noteBound removes the key that lets nodes start on an empty state store. A node does that before it stores anything.
+func (n *Parts) noteBound(ctx context.Context) error {
+	key := n.space.Unbound()
+	_, isUnbound, err := n.config.Metadata.Get(ctx, key)
+	if err == nil && isUnbound {
+		_, err = n.config.Metadata.Commit(ctx, metadata.Txn{Then: []metadata.Op{metadata.Delete(key)}})
+	}
+	if err != nil {
+		return fmt.Errorf("the metadata store cannot record that the cluster has a state store: %w", err)
+	}
+	return nil
 }
 
 // schemaKind is the kind of the only shard of package stateschema. A program may use that package before its first node.
@@ -61,8 +78,9 @@ func (n *Parts) clusterID(ctx context.Context) (string, error) {
 	store := n.config.Metadata
 	key := n.space.ClusterID()
 	for {
-		// A node writes the ID into the metadata store before it binds the state store.
-		// So an ID that is read here can be missing below only if it was lost.
+		// A node writes the ID into the metadata store before it binds the state store, and before it becomes a member.
+		// So after a host or an ID was seen here, the ID can be missing below only if it was lost.
+		host := hostWithState(n.view.Snapshot())
 		bound, err := n.config.State.Cluster(ctx)
 		if err != nil {
 			return "", err
@@ -72,19 +90,25 @@ func (n *Parts) clusterID(ctx context.Context) (string, error) {
 			return "", fmt.Errorf("the cluster's ID cannot be read: %w", err)
 		}
 		if found && bound == "" {
-			return string(e.Value), n.warnOfEmptyState(ctx)
+			return string(e.Value), n.refuseEmptyState(ctx)
 		}
 		if found {
 			return string(e.Value), nil
 		}
+		if bound == "" && host != nil {
+			return "", fmt.Errorf("the state store is empty, but node %s of cluster %q runs with another one: give all nodes the same "+
+				"state store; to start afresh, stop all nodes first, and wait until their leases have expired", host.Name, n.config.Cluster)
+		}
+
 		id, err := n.newClusterID(bound)
 		if err != nil {
 			return "", err
 		}
-		written, err := store.Commit(ctx, metadata.Txn{
-			If:   []metadata.Cond{metadata.Absent(key)},
-			Then: []metadata.Op{metadata.Put(key, []byte(id), 0)},
-		})
+		writes := []metadata.Op{metadata.Put(key, []byte(id), 0)}
+		if bound == "" {
+			writes = append(writes, metadata.Put(n.space.Unbound(), nil, 0))
+		}
+		written, err := store.Commit(ctx, metadata.Txn{If: []metadata.Cond{metadata.Absent(key)}, Then: writes})
 		if err != nil {
 			return "", fmt.Errorf("the cluster's ID cannot be written: %w", err)
 		}
@@ -94,9 +118,28 @@ func (n *Parts) clusterID(ctx context.Context) (string, error) {
 	}
 }
 
-// warnOfEmptyState logs a warning if the state store belongs to no cluster, although a host has run. The ID alone does not show that,
-// because the first nodes of a new cluster may start together.
-func (n *Parts) warnOfEmptyState(ctx context.Context) error {
+// hostWithState returns a member that hosts actors with a state, or nil.
+func hostWithState(members *member.Snapshot) *member.Member {
+	for m := range members.All() {
+		if len(m.Features) > 0 {
+			return m
+		}
+	}
+	return nil
+}
+
+// refuseEmptyState returns an error if the state store belongs to no cluster, although the cluster has used one. The ID alone does not show
+// that, because the node that has written it may still be starting, or may have crashed before it bound the store.
+func (n *Parts) refuseEmptyState(ctx context.Context) error {
+	_, isUnbound, err := n.config.Metadata.Get(ctx, n.space.Unbound())
+	if err != nil {
+		return fmt.Errorf("the metadata store cannot tell whether the cluster has a state store: %w", err)
+	}
+	if isUnbound {
+		return nil
+	}
+
+	// Not every ID was written with that key. Then only the time and the kinds show that a host has run.
 	_, hasTime, err := n.config.Metadata.Get(ctx, n.space.Time())
 	if err != nil {
 		return fmt.Errorf("the cluster's time cannot be read: %w", err)
@@ -109,15 +152,16 @@ func (n *Parts) warnOfEmptyState(ctx context.Context) error {
 		return nil
 	}
 
-	// A host binds its state store before it writes the time or a kind.
+	// A host binds its state store before it removes the key, and before it writes the time or a kind.
 	bound, err := n.config.State.Cluster(ctx)
 	if err != nil || bound != "" {
 		return err
 	}
 
-	n.logger.Warn("the state store is empty, although the cluster exists: stop the node, because it has the wrong state store, "+
-		"or the data was lost", "cluster", n.config.Cluster)
-	return nil
+	return fmt.Errorf("the state store is empty, but cluster %q has used another one, so all its actors would be empty. "+
+		"Check the address of the state store, and its database, schema or prefix. If its data was lost, restore a backup: see docs/backup.md. "+
+		"To start afresh without the earlier actors, stop all nodes, and then give the cluster a new name with cajun.WithCluster, "+
+		"or delete the key %s from the metadata store", n.config.Cluster, n.space.ClusterID())
 }
 
 // newClusterID returns the ID for a metadata store without one. It is a new ID, or the ID of the

@@ -349,8 +349,9 @@ func TestKindsStayKnownWhileStoreFails(t *testing.T) {
 	store := memmeta.New()
 	network := memlink.NewNetwork()
 	defer store.Close()
+	records := memstate.New()
 	start := func(s metadata.Store, opts ...cajun.Option) *cajun.Node {
-		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(s), cajun.WithState(memstate.New()), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(s), cajun.WithState(records), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -391,8 +392,9 @@ func TestHangingStoreDelaysFirstCallOnce(t *testing.T) {
 		network := memlink.NewNetwork()
 		hosts := newStage().options()
 		defer store.Close()
+		records := memstate.New()
 		start := func(s metadata.Store, opts ...cajun.Option) *cajun.Node {
-			n, err := cajun.Start(t.Context(), append(opts, cajun.WithMetadata(s), cajun.WithState(memstate.New()), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+			n, err := cajun.Start(t.Context(), append(opts, cajun.WithMetadata(s), cajun.WithState(records), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
 			if err != nil {
 				t.Fatal(err)
 			}

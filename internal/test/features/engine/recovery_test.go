@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -220,30 +219,6 @@ func TestRecoveryAfterWrongStateStore(t *testing.T) {
 	}
 }
 
-// TestWarningAboutEmptyStateStore checks that a node logs a warning if its state store is empty, but its cluster is
-// not new.
-func TestWarningAboutEmptyStateStore(t *testing.T) {
-	t.Parallel()
-	m := memmeta.New()
-	s := memstate.New()
-	defer m.Close()
-	for i, test := range []struct {
-		records state.Store
-		warns   bool
-	}{{s, false}, {s, false}, {memstate.New(), true}} {
-		var log bytes.Buffer
-		n, err := cajun.Start(testContext(t), cajun.WithMetadata(m), cajun.WithState(test.records), cajun.WithTransport(memlink.NewNetwork().Transport()),
-			cajun.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
-		if err != nil {
-			t.Fatal(err)
-		}
-		n.Close()
-		if warned := strings.Contains(log.String(), "the state store is empty"); warned != test.warns {
-			t.Errorf("start %d: want a warning about the empty state store: %v; the log is\n%s", i, test.warns, &log)
-		}
-	}
-}
-
 // interrupted is a metadata store that calls meanwhile after a node has read that there is no cluster ID.
 type interrupted struct {
 	metadata.Store
@@ -285,29 +260,23 @@ func lateBinder(inner state.Store, meanwhile func()) state.Store {
 	}})
 }
 
-// TestConcurrentFirstStartsLogNoWarning starts a node while the first one has written the cluster's ID, and not yet bound the state store.
-func TestConcurrentFirstStartsLogNoWarning(t *testing.T) {
+// TestStartBeforeFirstNodeHasBound starts a node while the first one has written the cluster's ID, and not yet bound the state store.
+func TestStartBeforeFirstNodeHasBound(t *testing.T) {
 	t.Parallel()
 	m := memmeta.New()
 	s := memstate.New()
 	network := memlink.NewNetwork()
 	defer m.Close()
 
-	var log logBuffer
 	start := func(records state.Store) {
 		t.Helper()
-		n, err := cajun.Start(testContext(t), cajun.WithMetadata(m), cajun.WithState(records), cajun.WithTransport(network.Transport()),
-			cajun.WithLogger(slog.New(slog.NewTextHandler(&log, nil))))
+		n, err := startOn(t, m, records, network)
 		if err != nil {
 			t.Fatal(err)
 		}
 		n.Close()
 	}
 	start(lateBinder(s, func() { start(s) }))
-
-	if lines := log.lines("the state store is empty"); len(lines) > 0 {
-		t.Error(lines)
-	}
 }
 
 // TestRecoveryKeepsKinds checks that a kind keeps its number of shards and its first name after the metadata store

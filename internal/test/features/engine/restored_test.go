@@ -24,16 +24,25 @@ func TestRestoredCopyOfTheMetadata(t *testing.T) {
 		defer running.Close()
 		defer restored.Close()
 		network := memlink.NewNetwork()
-		start := func(m metadata.Store) *cajun.Node {
-			node, err := cajun.Start(testContext(t), cajun.WithMetadata(m), cajun.WithState(memstate.New()),
+		start := func(m metadata.Store, records *memstate.Store) *cajun.Node {
+			node, err := cajun.Start(testContext(t), cajun.WithMetadata(m), cajun.WithState(records),
 				cajun.WithTransport(network.Transport()), newStage().hostVersion(1))
 			if err != nil {
 				t.Fatal(err)
 			}
 			return node
 		}
-		owner := start(running)
+		records := memstate.New()
+		owner := start(running, records)
 		defer owner.Close()
+		id, err := records.Cluster(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		backup := memstate.New()
+		if err := backup.Bind(t.Context(), id); err != nil {
+			t.Fatal(err)
+		}
 		if sum := add(t, owner); sum != 1 {
 			t.Fatalf("the sum is %d", sum)
 		}
@@ -53,7 +62,7 @@ func TestRestoredCopyOfTheMetadata(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		tester := start(restored)
+		tester := start(restored, backup)
 		defer tester.Close()
 		for range 5 {
 			add(t, tester)
