@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/commit/group"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -47,6 +48,8 @@ type rareFields struct {
 	ordering
 	// undone is the stored task whose transaction was undone last, or nil.
 	undone atomic.Pointer[undoneTask]
+	// letters decides which dead letters run before a message. Only the activation's own goroutine uses it.
+	letters attempt.Order
 	// hasLostHook is true if the commit of a hook has failed. The instance in memory may then rely on timers that it does not have.
 	hasLostHook atomic.Bool
 	// stamp is nil unless a watch has read the actor since its last turn that may have changed it.

@@ -13,7 +13,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -61,7 +60,8 @@ import (
 //
 // # What may overtake
 //
-//   - Calls overtake a message whose handler has failed. Later messages do so only when it has become a dead letter.
+//   - Calls overtake a message whose handler has failed. Later messages do so only when it has become a dead letter, and has
+//     failed once more right before them (attempt.Order).
 //   - The calls of a turn overtake the messages of the same turn, because those leave with its commit.
 //   - Calls overtake accepted messages while messages are paused, or the actor is on hold after an import (messageBefore).
 //     A stored message then overtakes an accepted broadcast of its sender, too. That is a bug, see docs/known-issues.md.
@@ -404,7 +404,7 @@ func (c *call) followsOwnMessage() bool {
 			return true
 		}
 	}
-	return false
+	return d.tasks().FollowsLetter(own)
 }
 
 // loadFor loads the actor for a call from the mailbox, before its turn, because accepted messages may come first.
@@ -490,7 +490,7 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 	c := d.unfinishedCall()
 	row := d.journal.InboxRow(first)
 	if c == nil && row != nil {
-		c = d.taskCall(originMessage, storedtask.AttemptOf(first, row), row)
+		c = d.messageCall(originMessage, first, row)
 	}
 	d.participant.Unlock()
 

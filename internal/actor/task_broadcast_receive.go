@@ -153,7 +153,7 @@ func (d *durable) recallBroadcast(c *call) (r rpc.Result, done bool) {
 
 	d.participant.Lock()
 	isKnown := d.journal.HasReceived(c.CallID, c.hash, c.watermark)
-	mustWait := c.skipsHandler || b.FollowsAccepted(d.journal)
+	mustWait := c.skipsHandler || b.FollowsAccepted((*locked)(d))
 	d.participant.Unlock()
 	if isKnown || !mustWait || d.isQueued(c.method) {
 		return r, isKnown

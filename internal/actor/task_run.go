@@ -47,7 +47,7 @@ func (d *durable) nextTask() (c *call, next int64) {
 		isOtherDue := dead != nil || inbox != nil || tick != nil
 		position, element, next := d.queues().Next(now, isOtherDue)
 		if element != nil {
-			return d.taskCall(originElement, storedtask.AttemptOf(position, element), element), 0
+			return d.messageCall(originElement, position, element), 0
 		}
 		nextQueued = next
 	}
@@ -56,10 +56,10 @@ func (d *durable) nextTask() (c *call, next int64) {
 	switch {
 	case dead != nil && (!a.ranDeadLetter || (inbox == nil && tick == nil)):
 		a.ranDeadLetter = true
-		return d.taskCall(originMessage, storedtask.AttemptOf(number, dead), dead), 0
+		return d.messageCall(originMessage, number, dead), 0
 	case inbox != nil:
 		a.ranDeadLetter = false
-		return d.taskCall(originMessage, storedtask.AttemptOf(sequence, inbox), inbox), 0
+		return d.messageCall(originMessage, sequence, inbox), 0
 	case tick != nil:
 		a.ranDeadLetter = false
 		return d.tickCall(name, tick, now), 0
@@ -126,6 +126,7 @@ func (d *durable) changesAfterSuccess(c *call) []journal.Change {
 	if c.origin == originTimer {
 		return d.tasks().AfterTick(c.storedTask)
 	}
+	d.noteSuccess(c)
 	return d.tasks().AfterMessage(c.storedTask)
 }
 
@@ -134,6 +135,7 @@ func (d *durable) changesAfterFailure(c *call, fail *attempt.Failure) []journal.
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	d.mayFail = true
+	d.noteFailure(c, fail)
 	return d.tasks().AfterFailure(c.storedTask, fail)
 }
 

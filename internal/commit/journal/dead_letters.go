@@ -23,6 +23,20 @@ func KeepsNumber(row *statev1.StoredTask) bool {
 
 func isRetried(row *statev1.StoredTask) bool { return row.GetRetry().GetRetryNanos() != 0 }
 
+// IsRetriedHere reports whether a dead letter, which may be nil, is a message that its own actor retries.
+func IsRetriedHere(row *statev1.StoredTask) bool {
+	return row.GetInbox() && isRetried(row) && row.GetStartedNanos() == 0
+}
+
+// RetriedHere calls yield for each dead letter for which IsRetriedHere is true, ordered by sequence.
+func (it *items) RetriedHere(yield func(sequence uint64, row *statev1.StoredTask) bool) {
+	for _, sequence := range it.resident {
+		if row := it.dead[sequence]; IsRetriedHere(row) && !yield(sequence, row) {
+			return
+		}
+	}
+}
+
 // isResident reports whether an actor needs a dead letter in memory. That is so if it is retried, if the watermark must not pass its number,
 // if it is one of the latest processes, or if it blocks a queue.
 func isResident(row *statev1.StoredTask) bool {

@@ -187,6 +187,11 @@ func (a *Actor) Received(yield func(sequence uint64, row *statev1.StoredTask) bo
 	a.items.Received(yield)
 }
 
+func (a *Actor) RetriedHere(yield func(sequence uint64, row *statev1.StoredTask) bool) {
+	a.assertLocked()
+	a.items.RetriedHere(yield)
+}
+
 func (a *Actor) Retry(now int64, inbox bool) (sequence uint64, row *statev1.StoredTask, wait int64) {
 	a.assertLocked()
 	return a.items.Retry(now, inbox)

@@ -121,14 +121,14 @@ func (r *Request) OpenKeys() (keys []string) {
 	return keys
 }
 
-// FollowsAccepted reports whether a receiver has an earlier message of the same sender that waits. It then has to store this one, too.
-func (r *Request) FollowsAccepted(j *journal.Actor) bool {
-	for _, row := range j.Received {
+// FollowsAccepted reports whether a receiver has an earlier message of the same sender that waits or is retried. It then has to store this one, too.
+func (r *Request) FollowsAccepted(a feature.Actor) bool {
+	for _, row := range a.Journal().Received {
 		if row.GetSender() == r.sender {
 			return true
 		}
 	}
-	return false
+	return a.Tasks().FollowsLetter(r.sender)
 }
 
 // Accept returns the change that stores the message with the receiver of a call.

@@ -3,6 +3,7 @@
 //
 //   - Takeover.Before decides what happens before an attempt, because the work may be a poison message (crash.go, quarantine.go).
 //   - After decides what follows a failed one (retry.go).
+//   - Order decides which dead letters run before a later message (order.go).
 package attempt
 
 import (
@@ -52,6 +53,8 @@ type Failure struct {
 	Timeout time.Duration
 	// Crashed is true if the node has crashed during the attempt. See Crash.
 	Crashed bool
+	// IsExtra is true for the extra attempt of a dead letter. See Order.
+	IsExtra bool
 	// Unmarked is true if no attempt was made, because of Delivery.NeedsMark.
 	Unmarked bool
 	// AtFront is true if the message has got to the front of another node's Quarantine. The next attempt needs its whole time.
@@ -93,6 +96,11 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 // AddFailure returns the record t of a message's failed attempts with one more failure. It plans the next attempt,
 // or gives the message up.
 func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failure) *statev1.RetryState {
+	if f.IsExtra && !f.Crashed && !f.IsFinal {
+		next := Unmarked(t)
+		next.Maybe = t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted
+		return next
+	}
 	if f.Waits {
 		next := Unmarked(t)
 		next.Reason, next.RetryNanos, next.Blocks = Shortened(f.Reason), clock.Now()+int64(f.Pause), f.Blocks

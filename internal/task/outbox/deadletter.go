@@ -5,8 +5,11 @@ import (
 	"log/slog"
 	"strings"
 
+	"google.golang.org/protobuf/proto"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/attempt"
@@ -16,8 +19,35 @@ import (
 // would fill the mailbox of a receiver.
 const maxRetrying = 4
 
-// Retry sends a dead letter again, unless it is being sent.
+// Retry sends a dead letter again, unless it is being sent. An extra attempt that is under way becomes the retry.
 func (o *Outbox) Retry(sender string, sequence uint64, row *statev1.StoredTask) {
+	to, _ := o.Shard.Receiver(row.GetMessage())
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	if l := o.letters[sender][to].find(sequence); l != nil && l.removal != nil {
+		return // an extra attempt has just succeeded
+	}
+
+	q := o.queues[queueID{sender, to, sequence}]
+	if q == nil {
+		q = o.newRetry(sender, sequence, row)
+	}
+	e := q.waiting[0]
+	if e.isCounted {
+		return
+	}
+	e.isCounted = true
+	if o.retrying == nil {
+		o.retrying = make(map[string]int)
+	}
+	o.retrying[sender]++
+	q.schedule(0)
+}
+
+// newRetry adds the queue for one attempt of a dead letter. o.mu is held.
+func (o *Outbox) newRetry(sender string, sequence uint64, row *statev1.StoredTask) *queue {
+	invariant.Held(&o.mu)
+
 	m := row.GetMessage()
 	t := row.GetRetry()
 	to, _ := o.Shard.Receiver(m)
@@ -25,17 +55,8 @@ func (o *Outbox) Retry(sender string, sequence uint64, row *statev1.StoredTask) 
 		mayHaveRun: o.MayHaveRun(sequence, t.GetRetryNanos())}
 	q := &queue{outbox: o, id: queueID{sender, to, sequence}, waiting: []*entry{e}}
 	q.failures = 1 // so that it waits behind the queues without failures
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	if o.queues[q.id] != nil {
-		return
-	}
 	o.queues[q.id] = q
-	if o.retrying == nil {
-		o.retrying = make(map[string]int)
-	}
-	o.retrying[sender]++
-	q.schedule(0)
+	return q
 }
 
 // CanRetry reports whether one more dead letter of an actor may be sent again now. If it returns false, the outbox
@@ -49,26 +70,63 @@ func (o *Outbox) CanRetry(sender string) bool {
 // finishRetry stores the result of an attempt to send a dead letter again.
 func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 	o := q.outbox
-	sender := q.id.sender
+	var row *statev1.StoredTask
+	u := Update{Changes: []journal.Change{journal.RemoveDead(e.sequence)}, DeadLetter: e.sequence}
+	u.Stored = q.leaveQuarantine(e, func() {
+		if failure == nil {
+			o.ForgetDeadLetter(q.id.sender, Reservation{q.id.receiver, e.sequence})
+			return
+		}
+		if attempt.FateOf(row.GetRetry()) == attempt.GiveUp {
+			o.mu.Lock()
+			o.removeLetter(q.id.sender, q.id.receiver, e.sequence)
+			o.mu.Unlock()
+		}
+		q.finishNumber(e.sequence, row)
+	})
+
 	o.mu.Lock()
+	isCounted := e.isCounted
+	if failure != nil {
+		failure.IsExtra = !isCounted
+		row, _ = attempt.After(o.Clock, e.deadLetter, failure)
+		row.Retry.Maybe = e.repeat
+		u.Changes[0] = journal.PutDead(e.sequence, row)
+	}
+	q.endRetry(e, row, &u)
+	o.mu.Unlock()
+
+	isUnchanged := failure != nil && !isCounted && proto.Equal(row.GetRetry(), e.deadLetter.GetRetry())
+	if failure != nil && (isCounted || failure.Crashed || failure.IsFinal) {
+		o.logDeadLetter(row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
+	}
+	if !isUnchanged {
+		o.Shard.Store(q.id.sender, u)
+	}
+	q.releaseFollowers(e, failure)
+}
+
+// endRetry removes the queue of a dead letter, and notes the result of its attempt. row is nil after a success, which u stores. o.mu is held.
+func (q *queue) endRetry(e *entry, row *statev1.StoredTask, u *Update) {
+	o := q.outbox
+	invariant.Held(&o.mu)
+
+	sender := q.id.sender
 	delete(o.queues, q.id)
-	o.retrying[sender]--
+	if e.isCounted {
+		o.retrying[sender]--
+	}
 	if o.retrying[sender] == 0 {
 		delete(o.retrying, sender)
 	}
-	o.mu.Unlock()
-	change := journal.RemoveDead(e.sequence)
-	var row *statev1.StoredTask
-	if failure != nil {
-		row, _ = attempt.After(o.Clock, e.deadLetter, failure)
-		row.Retry.Maybe = e.repeat
-		o.logDeadLetter(row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
-		change = journal.PutDead(e.sequence, row)
+
+	switch l := q.letters().find(e.sequence); {
+	case l == nil: // it was discarded meanwhile
+	case row == nil:
+		l.removal = u
+	default:
+		l.row = row
 	}
-	o.Shard.Store(sender, Update{
-		Changes: []journal.Change{change}, DeadLetter: e.sequence,
-		Stored: q.leaveQuarantine(e, func() { q.finishNumber(e.sequence, row) }),
-	})
 }
 
 // messageID returns the ID of the message with this number.

@@ -164,11 +164,12 @@ func (q *queue) wakeBlocked() {
 	}
 }
 
-// isAwaited reports whether a call waits for the first message, also through a broadcast.
+// isAwaited reports whether a call waits for the first message, also through a broadcast or a follower.
 func (q *queue) isAwaited() bool {
 	invariant.Held(&q.outbox.mu)
 
-	return q.waits > 0 || (q.blocksBroadcast() && q.broadcasts().waits > 0)
+	blocksAwaited := q.blocksBroadcast() && q.broadcasts().waits > 0
+	return q.waits > 0 || blocksAwaited || slices.ContainsFunc(q.followers, (*queue).isAwaited)
 }
 
 // Obstacle is what has to happen before a wait can go on: an actor has to handle a message, or a sender has to store its updates.
@@ -192,6 +193,8 @@ func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
 	o := q.outbox
 	first := q.waiting[0]
 	switch blockers := q.blockers(); {
+	case q.leader != nil:
+		return q.leader.obstacles(seen)
 	case len(blockers) > 0:
 		for _, blocker := range blockers {
 			all = append(all, blocker.obstaclesBefore(first.sequence, seen)...)

@@ -60,6 +60,9 @@ type queue struct {
 	// blocked has the queues that wait for this one, and blockedBy is the queue that this one waits for. See isBlocked.
 	blocked   []*queue
 	blockedBy *queue
+	// leader is nil, or the queue of an older dead letter whose attempt this one waits for. followers is the reverse. See followLetter.
+	leader    *queue
+	followers []*queue
 	// awaitsUpdate is true if the next attempt needs an update that the sender has to store.
 	awaitsUpdate bool
 	// awaitsRoom is true if the receiver was full at the latest attempt, which had no HoldsMany.
@@ -78,6 +81,10 @@ type entry struct {
 	retry    *statev1.RetryState
 	// deadLetter is the row of a dead letter that is sent again, or nil.
 	deadLetter *statev1.StoredTask
+	// isExtra is true if that happens only for a later message. isCounted is true if its retry has become due meanwhile, or is the reason.
+	isExtra, isCounted bool
+	// lacksMethod is true if the latest attempt has found no node with the method.
+	lacksMethod bool
 	// repeat is true if the receiver may have handled the message.
 	repeat bool
 	// skipped is true if calls do not wait for the message, although it is not handled. Messages and broadcasts still do.
@@ -102,6 +109,10 @@ func (q *queue) schedule(pause time.Duration) {
 
 	o := q.outbox
 	if q.busy || len(q.waiting) == 0 {
+		return
+	}
+	if q.leader != nil {
+		q.leader.schedule(0) // in a shard that drains, it may have become awaited only now
 		return
 	}
 	if !o.Started() || !o.Shard.Delivers(q.isAwaited()) {
@@ -165,9 +176,10 @@ func (q *queue) deliver() {
 	o.mu.Lock()
 	first := q.waiting[0]
 	awaited := q.isAwaited()
-	hasCalls := q.waits > 0
+	hasCalls := q.hasCalls()
 	blocksMany := q.blocksMany()
 	q.awaitsUpdate = false
+	first.lacksMethod = false
 	o.mu.Unlock()
 
 	if !o.Shard.Delivers(awaited) {
@@ -192,6 +204,11 @@ func (q *queue) deliver() {
 	}
 
 	q.full = 0
+	mustWait := q.followLetter(first)
+	if mustWait {
+		return
+	}
+
 	d := &Delivery{
 		Sender: q.id.sender, Message: first.message, ID: o.messageID(first.sequence),
 		Repeat: first.repeat, HoldsMany: blocksMany, IsOwn: q.id == queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: o.ID.Kind, Key: q.id.sender}},
@@ -207,6 +224,7 @@ func (q *queue) deliver() {
 	failure := o.Shard.Send(d)
 	o.mu.Lock()
 	q.awaitsRoom = failure != nil && failure.Waits && !blocksMany
+	first.lacksMethod = first.skipped && first.deadLetter != nil
 	first.skipped = first.skipped && failure != nil // a call must not pass until the next message is first
 	o.mu.Unlock()
 
@@ -235,6 +253,7 @@ func (q *queue) conclude(first *entry, failure *attempt.Failure) {
 		}
 	}
 
+	q.noteAttempt(first, failure)
 	switch {
 	case q.id.deadLetter != 0:
 		q.finishRetry(first, failure)
@@ -313,6 +332,7 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
 
 	o.mu.Lock()
 	first.removal = removal
+	o.addLetter(q.id.sender, q.id.receiver, first.sequence, deadLetter)
 	if q.isBroadcast() {
 		removal.Changes[0] = journal.RemoveBroadcast(first.sequence)
 	}

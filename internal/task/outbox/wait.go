@@ -27,8 +27,10 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 		return nil
 	}
 	q.waits++
-	if q.stopTimer() {
-		q.start()
+	for next := q; next != nil; next = next.leader {
+		if next.stopTimer() {
+			next.start()
+		}
 	}
 	q.schedule(0)
 	w := &Wait{q: q, broadcasts: q.broadcasts()}

@@ -3,6 +3,8 @@ package storedtask
 import (
 	"cmp"
 
+	"google.golang.org/protobuf/proto"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -30,6 +32,8 @@ type Attempt struct {
 	// Step is the name of a process's step, and Compensates is that of process.TurnWork.
 	Step        string
 	Compensates *process.Compensating
+	// IsExtra is true if a dead letter runs ahead of its retry, because a later message is due. See attempt.Order.
+	IsExtra bool
 	// CallID is the ID of the call. It is empty if the turn runs no stored task.
 	CallID string
 }
@@ -91,6 +95,9 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 	m := row.GetMessage()
 	hasRoom := j.Counts().DeadInInbox < MaxInbox
 	fail.Timeout = cmp.Or(fail.Timeout, Timeout(m, r.CallTimeout))
+	if task.IsExtra && !fail.Crashed && !fail.IsFinal {
+		return r.afterExtraFailure(task, fail)
+	}
 	if row == front {
 		return r.afterFailureInFront(task.Inbox, row, fail)
 	}
@@ -126,6 +133,17 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 	}
 	letter := &statev1.StoredTask{Message: m, Retry: t, Sender: task.CallID, CallId: task.CallID, DueNanos: task.Due, Ticks: task.Ticks}
 	return []journal.Change{putTimer(timer.After(tick, task.Next, r.NextNumber())), r.NewDeadLetter(r.NextNumber(), letter)}
+}
+
+// afterExtraFailure is AfterFailure for an extra attempt. Most of these change nothing.
+func (r Rules) afterExtraFailure(task Attempt, fail *attempt.Failure) []journal.Change {
+	row, _, put := r.Row(task)
+	fail.IsExtra = true
+	next := attempt.AddFailure(r.Outbox.Clock, row.GetMessage(), row.GetRetry(), fail)
+	if proto.Equal(next, row.GetRetry()) {
+		return nil
+	}
+	return []journal.Change{put(attempt.WithRetry(row, next))}
 }
 
 // NewDeadLetter logs a task as a dead letter of this actor, and returns the change that stores it.

@@ -94,7 +94,7 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 	d.Changes = append(d.Changes, removal)
 	switch {
 	case kind == link.TaskDiscard && journal.KeepsNumber(row):
-		d.after = append(d.after, ifStored(func() { out.Sequencer.Finish(to, number) }))
+		d.after = append(d.after, ifStored(func() { out.ForgetDeadLetter(r.Key, outbox.Reservation{To: to, Sequence: number}) }))
 	case kind == link.TaskDiscard && row.GetStartedNanos() != 0:
 		changes, then := r.cancelProcess(number, row)
 		d.Changes, d.after = append(d.Changes, changes...), append(d.after, then)

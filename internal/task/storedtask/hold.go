@@ -65,7 +65,7 @@ func (r Rules) ForgetDeadLetters() func() {
 	}
 	return func() {
 		for _, n := range numbers {
-			r.Outbox.Sequencer.Finish(n.To, n.Sequence)
+			r.Outbox.ForgetDeadLetter(r.Key, n)
 		}
 	}
 }
