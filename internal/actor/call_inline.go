@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -25,8 +26,8 @@ const (
 // inlinePolicy decides when local callers run the handler of a method on their own goroutines. That
 // saves two switches between goroutines, which cost more than a quick handler.
 //
-// A caller cannot leave a handler that it runs. If a quick handler suddenly blocks and ignores its
-// context, its caller is blocked past the end of the caller's context. The policy limits this
+// A caller cannot leave a handler that it runs, so a call with a deadline never runs one (hasChosenDeadline). Any other caller is blocked
+// past a cancellation if a quick handler suddenly blocks and ignores its context. The policy limits this
 // damage. No caller starts an attempt while another attempt is overdue. At most limit callers run the
 // handler at the same time. After each blocked attempt, no caller runs the handler for a while.
 type inlinePolicy struct {
@@ -45,6 +46,12 @@ type inlinePolicy struct {
 	// suspensions counts the latest suspensions in a row, and resumes is the end of the last one.
 	suspensions int
 	resumes     time.Time
+}
+
+// hasChosenDeadline reports whether the program has limited the time of a call: with its context, with the method's option timeout, or
+// with a timeout of the node that is shorter than the default.
+func (s *Shard) hasChosenDeadline(o *rpc.Call) bool {
+	return !o.OwnDeadline || o.Method.Options.Timeout > 0 || s.node.CallTimeout < rpc.DefaultCallTimeout
 }
 
 // isQuick reports whether the next turn of the method is expected to be quick.

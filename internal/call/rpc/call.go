@@ -17,6 +17,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
+// DefaultCallTimeout bounds the calls for which the program has chosen no deadline.
+const DefaultCallTimeout = 30 * time.Second
+
 // ActorID identifies an actor by its key and the identity of its kind, which does not change when the kind is renamed.
 type ActorID struct{ Kind, Key string }
 

@@ -55,7 +55,7 @@ func TestConstructorsDoNotRunInline(t *testing.T) {
 		}))
 	inline(t, func(t *testing.T, w *world, _ probev1cajun.EchoPid) {
 		call := func(key string, limit time.Duration) time.Duration {
-			ctx, cancel := context.WithTimeout(t.Context(), limit)
+			ctx, cancel := cancelledAfter(t, limit)
 			defer cancel()
 			began := time.Now()
 			_, _ = m.Call(ctx, cajun.NewPid(w.Node(0), kind, key), &probev1.EchoRequest{})

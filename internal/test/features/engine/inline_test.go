@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -15,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // The script "hang" ignores its context for the time hangs. Its callers have the timeout patience.
@@ -25,6 +27,7 @@ const (
 
 // inline runs a test with fake time on one node, whose callers run the handler of Echo themselves.
 func inline(t *testing.T, f func(t *testing.T, w *world, a probev1cajun.EchoPid), opts ...cajun.Option) {
+	neutral.Except(t, neutral.Outbound) // an interceptor passes on a context with a deadline
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, opts...)
@@ -45,18 +48,70 @@ func prove(t *testing.T, a probev1cajun.EchoPid) {
 	}
 }
 
-// timed makes a call with the given timeout, and returns the time that it took.
+// cancelledAfter returns a context that ends after this time, but has no deadline. So its caller may run the handler.
+func cancelledAfter(t *testing.T, limit time.Duration) (context.Context, func()) {
+	ctx, cancel := context.WithCancel(t.Context())
+	timer := time.AfterFunc(limit, cancel)
+	return ctx, func() { timer.Stop(); cancel() }
+}
+
+// timed makes a call that is cancelled after the given time, and returns the time that it took.
 func timed(t *testing.T, a probev1cajun.EchoPid, limit time.Duration, text string) (time.Duration, error) {
 	t.Helper()
-	ctx, cancel := context.WithTimeout(t.Context(), limit)
+	ctx, cancel := cancelledAfter(t, limit)
 	defer cancel()
 	began := time.Now()
 	_, err := a.Echo(ctx, &probev1.EchoRequest{Text: text})
 	return time.Since(began), err
 }
 
-// TestHangingHandlerDelaysOneCaller checks a fast handler that suddenly hangs and ignores its context. It may delay
-// one caller past its deadline. Then no caller runs it for a second.
+// TestCallReturnsAtItsDeadline checks a fast handler that suddenly hangs and ignores its context, with each way to set a deadline.
+func TestCallReturnsAtItsDeadline(t *testing.T) {
+	kind := &cajun.Kind{Name: "probe.v1.Prices", Shards: 1}
+	for name, c := range map[string]struct {
+		ofContext, ofMethod, ofNode time.Duration
+	}{
+		"context": {ofContext: patience, ofNode: cajun.DefaultCallTimeout},
+		"method":  {ofMethod: patience, ofNode: cajun.DefaultCallTimeout},
+		"node":    {ofNode: patience},
+	} {
+		m := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{Timeout: c.ofMethod})
+		host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+			cajun.Handle(m, func(_ *cajun.Self, _ context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
+				if r.GetText() == "hang" {
+					during(hangs)
+				}
+				return &probev1.EchoReply{}, nil
+			}))
+		t.Run(name, func(t *testing.T) {
+			inline(t, func(t *testing.T, w *world, _ probev1cajun.EchoPid) {
+				pid := cajun.NewPid(w.Node(0), kind, "a")
+				for range 100 {
+					if _, err := m.Call(t.Context(), pid, &probev1.EchoRequest{}); err != nil {
+						t.Fatal(err)
+					}
+					synctest.Wait()
+				}
+
+				ctx := t.Context()
+				if c.ofContext > 0 {
+					var cancel context.CancelFunc
+					ctx, cancel = context.WithTimeout(ctx, c.ofContext)
+					defer cancel()
+				}
+				began := time.Now()
+				_, err := m.Call(ctx, pid, &probev1.EchoRequest{Text: "hang"})
+				if took := time.Since(began); took != patience || !errors.Is(err, context.DeadlineExceeded) {
+					t.Errorf("the call returned after %v, want its deadline; error: %v", took, err)
+				}
+				during(hangs)
+			}, host, cajun.WithCallTimeout(c.ofNode))
+		})
+	}
+}
+
+// TestHangingHandlerDelaysOneCaller checks the same handler with callers that have no deadline. It may delay
+// one of them past its cancellation. Then no caller runs it for a second.
 func TestHangingHandlerDelaysOneCaller(t *testing.T) {
 	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
 		for _, c := range []struct {
@@ -72,7 +127,7 @@ func TestHangingHandlerDelaysOneCaller(t *testing.T) {
 }
 
 // TestManyHangingHandlers lets the handlers of 1,000 actors hang at the same time. At most GOMAXPROCS callers may be
-// delayed past their deadlines.
+// delayed past their cancellation.
 func TestManyHangingHandlers(t *testing.T) {
 	inline(t, func(t *testing.T, w *world, _ probev1cajun.EchoPid) {
 		limit := int64(runtime.GOMAXPROCS(0))
@@ -92,7 +147,7 @@ func TestManyHangingHandlers(t *testing.T) {
 		}
 		calls.Wait()
 		if n := held.Load(); n < 1 || n > limit {
-			t.Errorf("%d callers returned after their deadlines, want 1 to %d", n, limit)
+			t.Errorf("%d callers returned after their cancellation, want 1 to %d", n, limit)
 		}
 	})
 }
@@ -109,8 +164,9 @@ func TestContextOfInlineHandlerEnds(t *testing.T) {
 			return ctx.Err()
 		})
 		for _, script := range []string{"wait", "poll"} {
-			if took, err := timed(t, a, patience, script); took > patience+time.Millisecond || !errors.Is(err, context.DeadlineExceeded) {
-				t.Errorf("%s: the call returned after %v, want its deadline; error: %v", script, took, err)
+			const limit = cajun.DefaultCallTimeout
+			if took, err := timed(t, a, time.Hour, script); took > limit+time.Millisecond || !errors.Is(err, context.DeadlineExceeded) {
+				t.Errorf("%s: the call returned after %v, want the default timeout; error: %v", script, took, err)
 			}
 			during(time.Minute)
 			prove(t, a)
@@ -133,7 +189,7 @@ func TestInlineCallsKeepTheirOrder(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, 1)
 	a := probev1cajun.NewEchoPid(w.Node(0), "a")
-	ctx := testContext(t)
+	ctx := t.Context() // with a deadline, no caller would run the handler
 	var mu sync.Mutex
 	next := map[string]int{}
 	w.on("count", func(ctx context.Context, _ *cajun.Self) error {
@@ -254,7 +310,7 @@ func TestInlineCallerDoesNotWaitForTheStore(t *testing.T) {
 		if took, err := timed(t, a, patience, "send"); took != patience || err == nil {
 			t.Errorf("the call of a handler that sends a message returned after %v, want its deadline; error: %v", took, err)
 		}
-		short, cancel := context.WithTimeout(ctx, patience)
+		short, cancel := cancelledAfter(t, patience)
 		defer cancel()
 		began := time.Now()
 		_, err := counterFrom(w.Node(0), "inactive").Get(short, &probev1.GetRequest{})

@@ -77,6 +77,7 @@ func TestStuckHandlerOfStream(t *testing.T) {
 
 // TestStuckHandlerOnCallersGoroutine blocks a handler that was always quick. Its caller stays blocked, but not its actor.
 func TestStuckHandlerOnCallersGoroutine(t *testing.T) {
+	neutral.Except(t, neutral.Outbound) // an interceptor passes on a context with a deadline
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)))
