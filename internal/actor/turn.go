@@ -110,7 +110,7 @@ func (c *call) prepareHandler() *rpc.Failure {
 		fail = storeFail
 	}
 	if fail == nil && a.actor == nil {
-		fail = rpc.Unavailable("the handler has not run, because a condition of a process was abandoned: call again")
+		fail = rpc.Unavailable("the actor was reloaded, because a condition of a process was abandoned: call again")
 	}
 	if fail != nil {
 		if e, _ := c.turn.end(); e != nil { // those of hooks

@@ -239,6 +239,7 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 			fail.Message = rpc.CleanText(fail.Message + "; an earlier attempt has failed: " + earlier)
 		}
 		if !o.mayRetry(fail) {
+			o.noteEarlierAttempts(fail)
 			return r
 		}
 		if o.lastOutcome != guarantee.MaybeExecuted && !o.knowsNextOwner() { // otherwise it has only timed out, or was redirected
@@ -268,6 +269,13 @@ func (s *sender) callWithRetries(ctx context.Context, o *outgoing) rpc.Result {
 		}
 		o.span.Event("cajun.retry", fail.Message)
 		changed = s.Table.Changed()
+	}
+}
+
+// noteEarlierAttempts adds to the text of a refused attempt, which speaks only of itself, that the outcome of the call is another one.
+func (o *outgoing) noteEarlierAttempts(latest *rpc.Failure) {
+	if o.lastOutcome == guarantee.NotExecuted && o.outcome == guarantee.MaybeExecuted {
+		latest.Message = rpc.CleanText(latest.Message + "; that was a retry, and an earlier attempt may have been executed")
 	}
 }
 

@@ -140,7 +140,7 @@ func Unavailable(format string, args ...any) *Failure {
 // LeaseRefused returns the failure of a call on a node whose lease a full store has not renewed. It is not retried, because an operator
 // has to act first.
 func LeaseRefused(full error) *Failure {
-	f := Unavailable("the call was not executed, because the node cannot renew its lease: %v", full)
+	f := Unavailable("the node takes no calls, because it cannot renew its lease: %v", full)
 	f.Code = connect.CodeResourceExhausted
 	f.Retryable = false
 	return f

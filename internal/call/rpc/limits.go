@@ -49,8 +49,7 @@ func (f *Failure) IsMemoryFull() bool { return errors.Is(f.limit(), ErrMemoryFul
 // if only the called actor has too many calls.
 func Overloaded(node, why string, retryAfter time.Duration, isOneActor bool) *Failure {
 	retryAfter = retryAfter.Round(10 * time.Millisecond)
-	f := Refuse(connect.CodeResourceExhausted, "the call was not executed, because node %s is overloaded (%s): try again in %v",
-		node, why, retryAfter)
+	f := Refuse(connect.CodeResourceExhausted, "node %s is overloaded (%s): try again in %v", node, why, retryAfter)
 	f.Details = appendExceeded(nil, &cajunv1.ExceededLimit{Limit: cajunv1.Limit_LIMIT_OVERLOAD, RetryAfterMillis: uint32(retryAfter.Milliseconds()),
 		OneActor: isOneActor})
 	return f
