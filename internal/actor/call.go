@@ -104,11 +104,12 @@ type mailboxEntry struct {
 // memory. Use call.extras to set a field, and only before the call is in a mailbox.
 type callExtras struct {
 	// watermark and open are set for calls whose replies the actor stores. They tell which of the
-	// caller's calls will not be repeated. The hash of the method and the request is taken before the
+	// caller's calls will not be repeated. hash and digest are the journal.RequestPrint, which is taken before the
 	// handler can change the request.
 	watermark uint64
 	open      []uint64
 	hash      []byte
+	digest    []byte
 
 	// task is the task of a request that does not just run a method and reply, such as a message.
 	task link.Task

@@ -79,11 +79,13 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 			return fail
 		}
 	} else if c.Level == guarantee.ExactlyOnce {
-		hash, err := journal.RequestHash(c.hashedName(c.method.identity()), c.req)
+		p, err := journal.PrintRequest(c.hashedName(c.method.identity()), c.req, c.CallID.Key != "")
 		if err != nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", spec.Path(), err)
 		}
-		c.extras().hash = hash
+		x := c.extras()
+		x.hash = p.Hash
+		x.digest = p.Digest
 	}
 	if c.task.Kind == link.TaskStore {
 		c.extras().stores = storeRequestOf(c.req)

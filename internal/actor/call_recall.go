@@ -1,9 +1,6 @@
 package actor
 
 import (
-	"bytes"
-	"slices"
-
 	"connectrpc.com/connect/v2"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -59,7 +56,7 @@ import (
 //     commit, like the first reply. If the commit fails, the actor drops its journal, and loads it again.
 //  3. A reply is deleted only when no repeat can run any more: the watermark has passed it, or its session has ended. Calls
 //     below the watermark and calls of ended sessions are refused, and never count as new. Only a key counts as new after its time.
-//  4. An ID stands for one request. The stored reply has the hash of the method and the request, and another request is refused.
+//  4. An ID stands for one request. The stored reply has the print of the request (journal.RequestPrint), and another request is refused.
 //  5. The replies outlive the state. A deleted actor leaves a tombstone with its replies for journal.Retention, which is twice as long
 //     as a caller retries. It also stays while a sender has a stored message for it (journal/lifetime.go).
 //
@@ -190,7 +187,7 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 		if err != nil {
 			fail = a.unreadRows(err)
 			if c.transaction == nil {
-				fail = rpc.Unavailable("the actor's idempotency keys cannot be read now, so the call has not run: %v", err).WithCause(err)
+				fail = rpc.Unavailable("the actor's idempotency keys cannot be read now: %v", err).WithCause(err)
 			}
 			return nil, verdict, fail
 		}
@@ -203,7 +200,7 @@ func (c *call) readKey() (reply *statev1.Reply, verdict guarantee.Verdict, fail 
 			return reply, verdict, nil
 		}
 	}
-	return nil, verdict, rpc.Refuse(connect.CodeDataLoss, "the call has not run: %v", corrupt).WithCause(corrupt)
+	return nil, verdict, rpc.Refuse(connect.CodeDataLoss, "the actor cannot tell whether it knows the idempotency key: %v", corrupt).WithCause(corrupt)
 }
 
 // queuedKeys returns the first calls with idempotency keys in the mailbox.
@@ -223,12 +220,12 @@ func (a *activation) queuedKeys() (calls []journal.KeyedCall) {
 
 // replay returns the stored reply to a repeated call.
 func (c *call) replay(stored *statev1.Reply) rpc.Result {
-	wasCalled := func(name string) bool {
-		hash, err := journal.RequestHash(c.hashedName(name), c.req)
-		return err == nil && bytes.Equal(hash, stored.GetRequestHash())
-	}
-	if !bytes.Equal(c.hash, stored.GetRequestHash()) && !slices.ContainsFunc(c.method.otherNames(), wasCalled) {
-		return rpc.Failed(anotherRequest(c.CallID))
+	if !c.hasRequestOf(stored) {
+		effect := "has taken effect"
+		if stored.GetFailure() != nil {
+			effect = "has ended with an error"
+		}
+		return rpc.Failed(anotherRequest(c.CallID, stored, effect))
 	}
 
 	r := storedResult(stored)
@@ -242,9 +239,24 @@ func (c *call) replay(stored *statev1.Reply) rpc.Result {
 	return r
 }
 
-// anotherRequest refuses a call that has the ID of an earlier one.
-func anotherRequest(id guarantee.CallID) *rpc.Failure {
-	return rpc.Refuse(connect.CodeInvalidArgument, "call %s was made before with another request: use a new key for a new call", id)
+// hasRequestOf reports whether the earlier call with the ID of c had the same request.
+func (c *call) hasRequestOf(first journal.StoredPrint) bool {
+	names := []string{c.hashedName(c.method.identity())}
+	for _, name := range c.method.otherNames() {
+		names = append(names, c.hashedName(name))
+	}
+	return journal.RequestPrint{Hash: c.hash, Digest: c.digest}.Matches(first, c.req, names...)
+}
+
+// anotherRequest refuses a call that has the ID of an earlier one, but not its request. effect says what has become of that call.
+func anotherRequest(id guarantee.CallID, first journal.StoredPrint, effect string) *rpc.Failure {
+	fail := rpc.Refuse(connect.CodeInvalidArgument, "call %s was made before with another request, and that call %s: "+
+		"repeat its request to get its result, and use a new key only for a further call", id, effect)
+	if len(first.GetRequestDigest()) == 0 {
+		fail.Message += "; the requests may also be equal, because only a hash of the first one's encoding is stored"
+		fail.Outcome = guarantee.MaybeExecuted
+	}
+	return fail
 }
 
 // admitCaller refuses calls of sessions that are not members. The actor may have deleted the
@@ -308,7 +320,7 @@ func (c *call) addReply(turn *journal.Write, r rpc.Result) {
 	turn.Watermark = c.watermark
 	turn.Open = c.open
 
-	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, Payload: r.Payload}
+	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, RequestDigest: c.digest, Payload: r.Payload}
 	if fail := r.Fail; fail != nil {
 		stored := &statev1.Failure{Code: uint32(fail.Code), Message: fail.Message, InternalText: fail.InternalText,
 			Outcome: uint32(rpc.EncodeOutcome(fail.Outcome))}

@@ -1,7 +1,6 @@
 package actor
 
 import (
-	"bytes"
 	"slices"
 	"sync"
 	"time"
@@ -56,7 +55,7 @@ func (c *call) prepareAwait() *rpc.Failure {
 func (c *call) awaiter() *statev1.Awaiter {
 	switch {
 	case c.awaitsProcess():
-		return &statev1.Awaiter{CallKey: c.CallID.Key, Method: c.method.identity(), RequestHash: c.hash}
+		return &statev1.Awaiter{CallKey: c.CallID.Key, Method: c.method.identity(), RequestHash: c.hash, RequestDigest: c.digest}
 	case c.method.spec.Replies():
 		return process.DecodeAwaiter(c.Headers[process.AwaiterHeader])
 	}
@@ -84,8 +83,8 @@ func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
 	if first == nil {
 		return false, nil
 	}
-	if hash, _ := journal.RequestHash(first.GetMethod(), c.req); !bytes.Equal(hash, first.GetRequestHash()) {
-		return true, anotherRequest(c.CallID)
+	if !c.hasRequestOf(first) {
+		return true, anotherRequest(c.CallID, first, "has started a workflow")
 	}
 	c.beginAwait()
 	return true, nil

@@ -150,7 +150,8 @@ func (w *Writer) hideInTask(l *line, t *statev1.StoredTask) {
 	showsRequest := l.Request != nil && len(l.Lacks) == 0 && m.GetContinuations() == 0 // then its hash tells nothing more
 	for _, a := range awaitersOf(t) {
 		if len(a.GetRequestHash()) > 0 && !showsRequest && w.kind.hidesRequest(a.GetMethod()) {
-			a.RequestHash, l.Lacks = nil, append(l.Lacks, lacksHash)
+			a.RequestHash, a.RequestDigest = nil, nil
+			l.Lacks = append(l.Lacks, lacksHash)
 		}
 	}
 	for name := range m.GetHeaders() {
@@ -198,7 +199,8 @@ func (w *Writer) Key(method, key string, reply *statev1.Reply) (err error) {
 	if !w.hasHidden {
 		hideInFailure(l, reply.GetFailure())
 		if len(reply.GetRequestHash()) > 0 && w.kind.hidesRequest(method) {
-			reply.RequestHash, l.Lacks = nil, append(l.Lacks, lacksHash)
+			reply.RequestHash, reply.RequestDigest = nil, nil
+			l.Lacks = append(l.Lacks, lacksHash)
 		}
 	}
 	l.Value, l.Encoded, err = toJSON(reply.ProtoReflect())

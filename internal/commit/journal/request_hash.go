@@ -1,18 +1,71 @@
 package journal
 
 import (
+	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"slices"
 
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun/internal/base/digest"
 )
 
-// RequestHash returns a hash of a call's method and arguments, which detects a call ID that is used for another call.
-// Go encodes maps in random order, so RequestHash uses the deterministic encoding of the actor's owner. The fields are
-// sorted by number, because a message may contain fields that this version of the method does not know.
+// RequestPrint identifies the request of a call. It detects a call ID that is used for another call.
+type RequestPrint struct {
+	// Hash is the RequestHash. It differs for equal requests that were encoded in other ways.
+	Hash []byte
+	// Digest does not depend on the encoding. See package digest.
+	Digest []byte
+}
+
+// PrintRequest returns the print of a call's request. hasKey is true for a call with an idempotency key. The ID of any other call is used
+// again only by the retries of its node, so it needs only the cheap part of the digest.
+func PrintRequest(method string, req proto.Message, hasKey bool) (RequestPrint, error) {
+	encoded, err := encodeRequest(req)
+	if err != nil {
+		return RequestPrint{}, err
+	}
+
+	p := RequestPrint{Hash: hashEncoded(method, encoded)}
+	if !hasKey {
+		p.Digest = digest.Content(encoded)
+		return p, nil
+	}
+	p.Digest, err = digest.Whole(req, encoded)
+	return p, err
+}
+
+// A StoredPrint is a row with the print of an earlier call: a Reply or an Awaiter.
+type StoredPrint interface {
+	GetRequestHash() []byte
+	GetRequestDigest() []byte
+}
+
+// Matches reports whether an earlier call had the request req, whose print is p. methods are all names of its method.
+func (p RequestPrint) Matches(first StoredPrint, req proto.Message, methods ...string) bool {
+	if bytes.Equal(p.Hash, first.GetRequestHash()) {
+		return true
+	}
+	if len(first.GetRequestDigest()) == 0 {
+		return matchesHash(first.GetRequestHash(), req, methods)
+	}
+	return digest.Match(p.Digest, first.GetRequestDigest())
+}
+
+// RequestHash returns a hash of a method and of the deterministic encoding of its request.
 func RequestHash(method string, req proto.Message) ([]byte, error) {
+	encoded, err := encodeRequest(req)
+	if err != nil {
+		return nil, err
+	}
+	return hashEncoded(method, encoded), nil
+}
+
+// encodeRequest returns the bytes that RequestHash covers. Fields that this version of the method does not know take their places among
+// the others.
+func encodeRequest(req proto.Message) ([]byte, error) {
 	b, err := proto.MarshalOptions{Deterministic: true}.Marshal(req)
 	if err != nil {
 		return nil, err
@@ -20,10 +73,14 @@ func RequestHash(method string, req proto.Message) ([]byte, error) {
 	if req != nil && len(req.ProtoReflect().GetUnknown()) > 0 {
 		b = sortFields(b)
 	}
+	return b, nil
+}
+
+func hashEncoded(method string, encoded []byte) []byte {
 	h := sha256.New()
 	h.Write(append([]byte(method), 0))
-	h.Write(b)
-	return h.Sum(nil)[:16], nil
+	h.Write(encoded)
+	return h.Sum(nil)[:16]
 }
 
 // sortFields sorts the fields of an encoded message by their numbers.

@@ -18,6 +18,24 @@ import (
 //	v0.1.0            turns that have not ended                   format1.go, because only their handlers can finish them
 //	v0.4.0            steps that have not seen an error's causes  CausesSince
 //	v0.5.0, v0.6.0    guard bytes before a request                UpgradeTask
+//	up to v0.6.0      a request's hash without its digest         matchesHash
+
+// matchesHash reports whether req has a hash that was stored without a digest, under one of the names of its method. If the node that stored
+// it did not know a field of the request, it has sorted the fields.
+func matchesHash(stored []byte, req proto.Message, methods []string) bool {
+	encoded, err := encodeRequest(req)
+	if err != nil {
+		return false
+	}
+	for _, form := range [][]byte{encoded, sortFields(encoded)} {
+		for _, method := range methods {
+			if bytes.Equal(hashEncoded(method, form), stored) {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 // GuardKind is the kind of a record that v0.4.0 to v0.6.0 write, so that "cajun state copy" of v0.3.0 fails. It is no actor's record, so
 // readers of a whole store must not decode it.

@@ -123,7 +123,8 @@ func sendSome(r storedtask.Rules, number uint64, row *statev1.StoredTask, replie
 // reply lets a write store an answer as the reply to a call.
 func reply(w *journal.Write, a *statev1.Answer, replied Replied) {
 	to := a.GetAwaiter()
-	stored := &statev1.Reply{RequestHash: a.GetAwaiter().GetRequestHash(), Payload: a.GetPayload(), Failure: proto.CloneOf(a.GetFailure())}
+	stored := &statev1.Reply{RequestHash: a.GetAwaiter().GetRequestHash(), RequestDigest: a.GetAwaiter().GetRequestDigest(),
+		Payload: a.GetPayload(), Failure: proto.CloneOf(a.GetFailure())}
 	if f := stored.GetFailure(); f != nil {
 		f.Causes, f.Outcome = nil, uint32(rpc.EncodeOutcome(guarantee.Answered))
 	}

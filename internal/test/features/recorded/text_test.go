@@ -263,7 +263,7 @@ func (x *text) value(f protoreflect.FieldDescriptor, v protoreflect.Value) strin
 		}
 	case "site", "transaction", "running_epoch":
 		return x.random(name, v.Interface())
-	case "request_hash": // some requests contain random values
+	case "request_hash", "request_digest": // some requests contain random values
 		return "set"
 	case "collection":
 		return collectionName(v.Uint())

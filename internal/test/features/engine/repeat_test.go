@@ -1,0 +1,97 @@
+package engine_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/types/known/anypb"
+	"google.golang.org/protobuf/types/known/structpb"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+)
+
+// newEvent returns an Any whose encoding differs from call to call, because it has a map.
+func newEvent(t *testing.T, items ...any) *anypb.Any {
+	fields := map[string]any{"items": items}
+	for i := range 10 {
+		fields[fmt.Sprint("label ", i)] = i
+	}
+	s, err := structpb.NewStruct(fields)
+	if err != nil {
+		t.Error(err)
+	}
+	event, err := anypb.New(s)
+	if err != nil {
+		t.Error(err)
+	}
+	return event
+}
+
+// TestKeyMatchesRequestInEachEncoding builds the request of each repeat anew.
+func TestKeyMatchesRequestInEachEncoding(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		runs := 0
+		kind := &cajun.Kind{Name: "probe.v1.Inbox", Shards: 1, Delivery: guarantee.ExactlyOnce}
+		put := cajun.NewMethod[*anypb.Any, *probev1.EchoReply](kind, "Put", cajun.MethodOptions{})
+		w := newWorld(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+			cajun.Handle(put, func(*cajun.Self, context.Context, *anypb.Any) (*probev1.EchoReply, error) {
+				runs++
+				return &probev1.EchoReply{}, nil
+			})))
+
+		ctx := cajun.WithIdempotencyKey(testContext(t), "event 1")
+		for i := range 20 {
+			if _, err := put.Call(ctx, cajun.NewPid(w.Node(i%2), kind, "a"), newEvent(t, "tea", "milk")); err != nil {
+				t.Fatalf("call %d: %v", i, err)
+			}
+		}
+		if runs != 1 {
+			t.Errorf("the handler has run %d times", runs)
+		}
+
+		_, err := put.Call(ctx, cajun.NewPid(w.Node(0), kind, "a"), newEvent(t, "milk", "tea"))
+		wantRefusal(t, err, connect.CodeInvalidArgument, "another request", "has taken effect")
+	})
+}
+
+// TestRefusedRetrySaysThatTheCallMayHaveRun repeats calls whose first attempts still wait in the mailbox of a blocked actor.
+func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
+	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+		pid := w.counterOn(0, owner, "a")
+		w.on("block", func(context.Context, *cajun.Self) error { during(4 * time.Second); return nil })
+		add := func(key string, timeout time.Duration, script string) error {
+			ctx, cancel := context.WithTimeout(cajun.WithIdempotencyKey(t.Context(), key), timeout)
+			defer cancel()
+			_, err := pid.Add(ctx, &probev1.AddRequest{Amount: 1, Script: script})
+			return err
+		}
+
+		var calls sync.WaitGroup
+		calls.Go(func() { _ = add("first", time.Minute, "block") })
+		during(100 * time.Millisecond)
+		for i := range 100 {
+			calls.Go(func() {
+				for _, timeout := range []time.Duration{time.Second, 20 * time.Second} {
+					err := add(fmt.Sprint(i), timeout, "")
+					if err == nil || cajun.OutcomeOf(err) == guarantee.NotExecuted {
+						continue
+					}
+					isRefusal := connect.CodeOf(err) == connect.CodeResourceExhausted
+					if strings.Contains(err.Error(), "not executed") || (isRefusal && !strings.Contains(err.Error(), "may have been executed")) {
+						t.Errorf("an error with the outcome %v says: %v", cajun.OutcomeOf(err), err)
+					}
+				}
+			})
+		}
+		calls.Wait()
+	})
+}
