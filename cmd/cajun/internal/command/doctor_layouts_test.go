@@ -302,6 +302,19 @@ echo 'managed: {enabled: true, disable: [{path: cajun}],
 	}
 }
 
+// TestDoctorNeedsAcceptance gives an actor type a ttl, which deletes its idle actors.
+func TestDoctorNeedsAcceptance(t *testing.T) {
+	m := newTeam(t, installCommands(t), `cajun generate; commit
+swap 's/durable_actor) = {/&ttl: {seconds: 3600} /' proto/bank/v1/bank.proto; cajun generate`)
+	const doctor = "cajun doctor --against HEAD"
+	m.want(doctor, false, "Changes to review", "run again with --accept")
+	m.want(doctor+" -o json", false, `"ok": false`)
+	m.want(doctor+" --accept", true, "Changes to review")
+	m.want(doctor+" --accept -o json", true, `"ok": true`)
+	m.want("cajun doctor --accept", false, "add --against or --cluster")
+	m.want(breakBank+"; cajun generate; "+doctor+" --accept", false, refusal)
+}
+
 // TestDoctorAgainst has edits that the comparison has to see, and projects that it has to refuse.
 func TestDoctorAgainst(t *testing.T) {
 	const harmless = "Safe changes (stored data is kept, no action needed):\n  "

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -154,7 +155,7 @@ func TestMessagesForDroppedKindBecomeDeadLetters(t *testing.T) {
 			if len(failures) != 1 || !failures[0].GetIsFinal() {
 				t.Errorf("a page of SendAll has the failures %v", failures)
 			}
-			s.mustStart(shop.host)
+			s.mustStart(shop.host, s.asUnrelated(shop.host))
 			time.Sleep(time.Minute)
 			actor, err := node.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "b.Shop", Key: "s"})
 			s.wantWork("k")
@@ -227,6 +228,17 @@ func TestKindIsDroppedBeforeHostJoins(t *testing.T) {
 	})
 }
 
+// asUnrelated returns the option that lets a program start, although its kind looks like a stored one in another package.
+func (s *shops) asUnrelated(program cajun.Option) cajun.Option {
+	s.t.Helper()
+	_, err := s.start(program)
+	code := regexp.MustCompile(`WithSchemaReset\("(\w+)"\)`).FindStringSubmatch(fmt.Sprint(err))
+	if code == nil {
+		s.t.Fatalf("Start = %v, want a refusal with a code", err)
+	}
+	return cajun.WithSchemaReset(code[1])
+}
+
 func TestLateAliasOfKind(t *testing.T) {
 	withShops(t, func(t *testing.T, s *shops) {
 		first := s.release(shopSource("a", "", ""))
@@ -234,7 +246,8 @@ func TestLateAliasOfKind(t *testing.T) {
 		mended := s.release(shopSource("b", `aliases: "a.Shop"`, ""))
 		s.fill(first)
 		client := s.mustStart(cajun.WithClientOnly())
-		node := s.mustStart(forgot.host, cajun.WithName("forgetful"))
+		unrelated := s.asUnrelated(forgot.host)
+		node := s.mustStart(forgot.host, unrelated, cajun.WithName("forgetful"))
 		if _, err := s.start(mended.host); !strings.Contains(fmt.Sprint(err), "these nodes host b.Shop: forgetful") {
 			t.Errorf("beside a host, the error is %v", err)
 		}
@@ -246,7 +259,7 @@ func TestLateAliasOfKind(t *testing.T) {
 		node = s.mustStart(first.host)
 		s.check(dropKind(t.Context(), node, "b.Shop", false))
 		node.Close()
-		s.mustStart(forgot.host).Close()
+		s.mustStart(forgot.host, unrelated).Close()
 		var nodes sync.WaitGroup
 		for range 3 {
 			nodes.Go(func() { s.mustStart(mended.host) })
