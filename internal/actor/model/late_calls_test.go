@@ -273,6 +273,9 @@ func (g *stepper) returns(r, c int) {
 	}
 	g.step(label{"{call} returns", r, c, 0}, func(u *world) {
 		g.prepare(u, r, c, at.change)
+		if g.stateless.has(at.actor) && !g.has(undeclaredCallsJoin) {
+			g.commitAlone(u, r, c)
+		}
 		g.reply(u, r, c)
 	})
 	if g.w.faults > 0 && at.first > 0 && !f.late {
@@ -302,6 +305,9 @@ func (m *lateModel) prepare(u *world, r, c int, change value) {
 	e := &u.cells[a]
 	p := &f.view[a]
 	l := &e.lock
+	if c > 0 && m.stateless.has(a) && !m.storesMessage(e, p, change) {
+		return // the actor has no version to compare, so not even a retry locks it
+	}
 	m.observe(p, r, a, e.value, change)
 	if change == 0 && p.form != unused {
 		return

@@ -9,8 +9,8 @@ import (
 
 // This file contains the second model: calls that their callers give up, and transactions that wait for each other. Unlike
 // the first model, it has each call with its view, each lock with its prepared changes, and the ages of transactions. It has
-// no crashes, and the store decides a write in one step. late_calls_test.go, late_parallel_test.go, late_store_test.go and
-// late_waits_test.go contain its events. See docs/model/staging.md.
+// no crashes, and the store decides a write in one step. The other late_*_test.go files contain
+// its events. See docs/model/staging.md.
 
 // These are the limits of the second model. A transaction has two runs, so that a late call can meet the next attempt.
 const maxCalls, runs = 6, 2 * transactions
@@ -22,23 +22,25 @@ const programs = actors
 type lateRules uint32
 
 const (
-	earlierIsRefused    lateRules = 1 << iota // a lock refuses a call if it has seen a later place
-	actorGoesBack                             // the actor goes back to the change that the call lists
-	readsAreCompared                          // a version that was read is compared, although the actor is locked
-	callChoosesStorer                         // the call decides whether the node is the storer, and not the lock
-	readsAreStored                            // a read from another node waits for earlier turns, also under a lock
-	laterCallInterrupts                       // a call interrupts a handler of its attempt that has an earlier place
-	laterRunInterrupts                        // a call interrupts a handler of an earlier attempt
-	readsHaveMarks                            // a call through another node recognizes the state that a local read has seen
-	deadlocksAreBroken                        // a request to store follows the waits, and breaks a deadlock
-	olderWounds                               // a call undoes a younger transaction that is in its way
-	locksInquire                              // a lock that gets no decision asks for it
-	readersKeepLocks                          // a function that only reads keeps its locks until its request is answered
-	actorsDiffer                              // calls that overlap go to different actors
-	parallelCallsNobody                       // the handler of a parallel call stops before it calls an actor
-	callersRunAgain                           // a call that has overlapped and has called actors is made again alone
-	parallelHasNoStorer                       // a parallel call does not make its node the storer
-	storerComesFirst                          // beside a call that may get a storer, no call sees changes that are not stored
+	earlierIsRefused       lateRules = 1 << iota // a lock refuses a call if it has seen a later place
+	actorGoesBack                                // the actor goes back to the change that the call lists
+	readsAreCompared                             // a version that was read is compared, although the actor is locked
+	callChoosesStorer                            // the call decides whether the node is the storer, and not the lock
+	readsAreStored                               // a read from another node waits for earlier turns, also under a lock
+	laterCallInterrupts                          // a call interrupts a handler of its attempt that has an earlier place
+	laterRunInterrupts                           // a call interrupts a handler of an earlier attempt
+	readsHaveMarks                               // a call through another node recognizes the state that a local read has seen
+	deadlocksAreBroken                           // a request to store follows the waits, and breaks a deadlock
+	olderWounds                                  // a call undoes a younger transaction that is in its way
+	locksInquire                                 // a lock that gets no decision asks for it
+	readersKeepLocks                             // a function that only reads keeps its locks until its request is answered
+	actorsDiffer                                 // calls that overlap go to different actors
+	parallelCallsNobody                          // the handler of a parallel call stops before it calls an actor
+	callersRunAgain                              // a call that has overlapped and has called actors is made again alone
+	parallelHasNoStorer                          // a parallel call does not make its node the storer
+	storerComesFirst                             // beside a call that may get a storer, no call sees changes that are not stored
+	undeclaredCallsJoin                          // the call of an actor without a state belongs to its caller's transaction
+	undeclaredMessagesWait                       // the one-way call of such an actor is stored with the transaction
 	endOfLateRules
 
 	// callsTakeTurns is all that keeps the calls of goroutines apart.
@@ -55,6 +57,8 @@ type lateScene struct {
 	calls string
 	// nodes has the node of each actor as a digit. Without it, each actor has its own node.
 	nodes string
+	// stateless has the actors without a state. Their only change is a one-way call of a method without a declared level.
+	stateless set
 	// timeouts is the number of calls that are given up. faults is that of partitions, lost writes and failed handlers.
 	timeouts, faults uint8
 	// attempts is the number of attempts that must be enough for the oldest transaction, or 0.

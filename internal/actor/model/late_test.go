@@ -41,46 +41,59 @@ var (
 	localBesideBusy     = lateScene{calls: "0{2,1}/1", nodes: "001"}
 )
 
+// These scenes have actors without a state.
+var (
+	throughTeller = lateScene{calls: "0(r1(2))/2", stateless: only(1), timeouts: 1, faults: 1}
+	tellerSends   = lateScene{calls: "0(1,2)/*(1)", stateless: only(1), timeouts: 1, faults: 1}
+)
+
 // TestLateCallsModel checks that calls which are given up do no harm, and that the protocol alone ends all transactions after
 // the last fault. CAJUN_TESTS=all adds a fault to each scene that has no limit of attempts.
 func TestLateCallsModel(t *testing.T) {
 	for name, c := range map[string]lateScene{
-		"a local call after a timeout":                 localCallAfterTimeout,
-		"a late call between a read and a write":       lateCallAfterRead,
-		"a read after a timeout":                       readAfterTimeout,
-		"a partition after the function has returned":  partitionAfterReturn,
-		"late calls do not undo later ones":            callsOfOneActor,
-		"a late handler calls a later one":             ownLateHandler,
-		"a late handler meets the next attempt":        earlierAttempt,
-		"a late call locks after the decision":         afterDecision,
-		"a local read, and one through another node":   readTwoWays,
-		"a reader of busy actors":                      busyReader,
-		"opposite transfers":                           oppositeTransfer,
-		"opposite transfers with faults":               {calls: "0(1)/1(0)", timeouts: 1, faults: 1},
-		"a late call between a root's read and write":  {calls: "0(1(2),r2,2)/2", timeouts: 1, faults: 1},
-		"a late call and the staging on one node":      {calls: "0(1(2),r2,2)/2(1)", nodes: "000", timeouts: 1},
-		"a late call comes back to the root's node":    {calls: "0(1,2(1),r1)/1", nodes: "001", timeouts: 1, faults: 1},
-		"a late call after a read, and the request":    {calls: "*(r0,1(0),r2)/0(2)", timeouts: 1},
-		"several timeouts at one actor":                {calls: "0(2,2,r2,2)/2", timeouts: 3},
-		"two late handlers":                            {calls: "*(0(2),1(2),r2)/2", timeouts: 2},
-		"a late handler makes two calls":               {calls: "*(2,1(2,r2),2)/2", timeouts: 1, faults: 1},
-		"a late call closes a deadlock with a reader":  deadlockByLateCall,
-		"two requests to store wait for each other":    {calls: "*(0,1)/*(1,0)", faults: 2},
-		"a deadlock through the root that waits":       {calls: "1(0)/0(1,2)", faults: 1},
-		"a deadlock of three after a partition":        deadlockOfThree,
-		"a reader with locks, a writer and partitions": {calls: "0(1)/*(r0,r1)", faults: 2},
-		"goroutines reach one actor through others":    goroutinesMeetBelow,
-		"a goroutine calls the actor of another one":   firstCallsOther,
-		"goroutines call one actor":                    goroutinesOfOne,
-		"goroutines call two busy actors":              twoBusyActors,
-		"goroutines call a local actor and a busy one": localBesideBusy,
-		"goroutines lock in any order":                 {calls: "*{0,1}/*{0,1}", faults: 1},
-		"goroutines give up calls":                     {calls: "*{0(2),2,r2}/2", timeouts: 1},
-		"a called handler has goroutines":              {calls: "0(r2,1{2,r2},2)/2", timeouts: 1},
-		"a late handler has goroutines":                {calls: "*(0{1,2},1,r2)/2", timeouts: 1},
-		"a late call meets goroutines":                 {calls: "*(0(2),1{r0,2})/2", timeouts: 1},
-		"goroutines on one node":                       {calls: "0{1(2),2}/2(1)", nodes: "000", timeouts: 1},
-		"goroutines read":                              {calls: "*{r0,r1}/0(1)", timeouts: 1, faults: 1},
+		"a local call after a timeout":                            localCallAfterTimeout,
+		"a late call between a read and a write":                  lateCallAfterRead,
+		"a read after a timeout":                                  readAfterTimeout,
+		"a partition after the function has returned":             partitionAfterReturn,
+		"late calls do not undo later ones":                       callsOfOneActor,
+		"a late handler calls a later one":                        ownLateHandler,
+		"a late handler meets the next attempt":                   earlierAttempt,
+		"a late call locks after the decision":                    afterDecision,
+		"a local read, and one through another node":              readTwoWays,
+		"a reader of busy actors":                                 busyReader,
+		"opposite transfers":                                      oppositeTransfer,
+		"opposite transfers with faults":                          {calls: "0(1)/1(0)", timeouts: 1, faults: 1},
+		"a late call between a root's read and write":             {calls: "0(1(2),r2,2)/2", timeouts: 1, faults: 1},
+		"a late call and the staging on one node":                 {calls: "0(1(2),r2,2)/2(1)", nodes: "000", timeouts: 1},
+		"a late call comes back to the root's node":               {calls: "0(1,2(1),r1)/1", nodes: "001", timeouts: 1, faults: 1},
+		"a late call after a read, and the request":               {calls: "*(r0,1(0),r2)/0(2)", timeouts: 1},
+		"several timeouts at one actor":                           {calls: "0(2,2,r2,2)/2", timeouts: 3},
+		"two late handlers":                                       {calls: "*(0(2),1(2),r2)/2", timeouts: 2},
+		"a late handler makes two calls":                          {calls: "*(2,1(2,r2),2)/2", timeouts: 1, faults: 1},
+		"a late call closes a deadlock with a reader":             deadlockByLateCall,
+		"two requests to store wait for each other":               {calls: "*(0,1)/*(1,0)", faults: 2},
+		"a deadlock through the root that waits":                  {calls: "1(0)/0(1,2)", faults: 1},
+		"a deadlock of three after a partition":                   deadlockOfThree,
+		"a reader with locks, a writer and partitions":            {calls: "0(1)/*(r0,r1)", faults: 2},
+		"goroutines reach one actor through others":               goroutinesMeetBelow,
+		"a goroutine calls the actor of another one":              firstCallsOther,
+		"goroutines call one actor":                               goroutinesOfOne,
+		"goroutines call two busy actors":                         twoBusyActors,
+		"goroutines call a local actor and a busy one":            localBesideBusy,
+		"goroutines lock in any order":                            {calls: "*{0,1}/*{0,1}", faults: 1},
+		"goroutines give up calls":                                {calls: "*{0(2),2,r2}/2", timeouts: 1},
+		"a called handler has goroutines":                         {calls: "0(r2,1{2,r2},2)/2", timeouts: 1},
+		"a late handler has goroutines":                           {calls: "*(0{1,2},1,r2)/2", timeouts: 1},
+		"a late call meets goroutines":                            {calls: "*(0(2),1{r0,2})/2", timeouts: 1},
+		"goroutines on one node":                                  {calls: "0{1(2),2}/2(1)", nodes: "000", timeouts: 1},
+		"a payment through a stateless actor":                     throughTeller,
+		"a stateless actor sends messages":                        tellerSends,
+		"opposite transfers through a stateless actor":            {calls: "0(r1(2))/2(r1(0))", stateless: only(1), timeouts: 1},
+		"a stateless actor waits for the lock of its next caller": {calls: "*(2,r1)/*(r1(2),0)", stateless: only(1), faults: 1},
+		"two stateless actors, the first one as the root":         {calls: "r0(r1(2),r2)/2", stateless: only(0) | only(1), timeouts: 1},
+		"a stateless actor on the root's node":                    {calls: "0(r1(2),1)/2", nodes: "001", stateless: only(1), timeouts: 1},
+		"goroutines call stateless actors":                        {calls: "*{r0(2),r1(2)}", stateless: only(0) | only(1), attempts: 1},
+		"goroutines read":                                         {calls: "*{r0,r1}/0(1)", timeouts: 1, faults: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if thorough.On() && c.attempts == 0 {
@@ -176,6 +189,8 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"a call that has overlapped and has called is made again", callersRunAgain, lateScene{calls: firstCallsOther.calls}, answeredAndLost},
 		{"a parallel call makes no node the storer", parallelHasNoStorer, localBesideBusy, storedTwice},
 		{"no call sees unstored changes beside one that may get a storer", storerComesFirst, localBesideBusy, storedTwice},
+		{"the call of a stateless actor joins", undeclaredCallsJoin, lateScene{calls: "0(r1(2))", stateless: only(1), faults: 1}, storedTwice},
+		{"its one-way call waits for the commit", undeclaredMessagesWait, lateScene{calls: "0(1)", stateless: only(1), faults: 1}, storedTwice},
 	} {
 		tested |= c.without
 		t.Run(c.name, func(t *testing.T) { c.scene.find(t, c.without, c.want) })
