@@ -374,7 +374,7 @@ func (c *itemCopy) get(ctx context.Context, self *cajun.Self, item int32) (*pb.I
 	page, isKnown := c.pages.Load(item / pageItems)
 	if !isKnown {
 		deadline, _ := ctx.Deadline()
-		outside, cancel := context.WithDeadline(context.Background(), deadline) // of the transaction
+		outside, cancel := context.WithDeadline(self.Context(), deadline) // of the transaction
 		defer cancel()
 		var err error
 		page, err = gen.NewCatalogPid(self, pageKey(item)).Get(outside, &emptypb.Empty{})

@@ -109,7 +109,7 @@ func (a *activation) contextOf(number uint32) context.Context {
 		return newInstanceContext(a.shard.ends.instances)
 	}
 
-	ended := newInstanceContext(context.Background())
+	ended := newInstanceContext(context.WithoutCancel(a.shard.ends.instances))
 	ended.cancel(end.cause())
 	return ended
 }

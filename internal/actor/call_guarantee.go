@@ -4,7 +4,6 @@ import (
 	"sync"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -18,7 +17,7 @@ const declareDelivery = "use the option (cajun.v1.durable_actor), or declare del
 // maxWarnedMethods bounds warnedMethods. Gateways can call methods that this program does not know.
 const maxWarnedMethods = 4096
 
-// warnedMethods has the methods whose guarantee a node has warned of, as caller or as host.
+// warnedMethods has the methods whose guarantee a node has warned of.
 type warnedMethods struct {
 	mu    sync.Mutex
 	names map[[2]string]bool
@@ -41,47 +40,12 @@ func (w *warnedMethods) add(kindIdentity, method string) bool {
 	return true
 }
 
-// WarnOfCallOutside is for an AT_MOST_ONCE call of a method without a declared guarantee, which the handler t has made, or a function
-// of Atomically if t is nil. It warns if the caller has a transaction that the call is not part of, and reports whether it has.
-func (sys *System) WarnOfCallOutside(t *Turn, o *rpc.Call) bool {
-	caller := "Atomically"
-	if t != nil {
-		if !t.call.hasTransaction() {
-			return false
-		}
-		caller = t.call.method.spec.Path()
-	}
-
-	isFirst := sys.lowDelivery.add(o.Kind, o.Method.Name)
-	if !isFirst {
-		return true
-	}
-
-	risk := "its changes stay if the caller is rolled back"
-	switch {
-	case o.Method.OneWay:
-		risk = "the message is not stored with the caller's commit, so it can get lost, or arrive although the caller is rolled back"
-	case o.Method.Options.NoSideEffects:
-		risk = "its reply can be outdated when the caller commits"
-	}
-	sys.Logger.Warn("a method without a delivery guarantee was called outside of its caller's transaction: "+risk+": "+declareDelivery,
-		"method", o.Method.Path(), "caller", caller)
-	return true
-}
-
-// hasTransaction reports whether a handler has reason to rely on its calls being atomic with it: it has a state that an error rolls
-// back, or its own call is retried. Hooks have no transaction at any level.
-func (c *call) hasTransaction() bool {
-	hasState := c.activation.shard.kind.newState != nil
-	return c.sort() != hookTurn && (hasState || c.Level > guarantee.AtMostOnce)
-}
-
 // expectDelivery sets the guarantees that the calls of the kind should have. node is the default of this node. It must run before the
 // first call.
 func (k *Hosted) expectDelivery(node guarantee.Level) {
 	for _, m := range k.declared {
 		m.level = m.spec.Declared(node)
-		m.mayLoseMessages = m.spec.OneWay && k.newState != nil && m.spec.IsUndeclared(node)
+		m.mayLoseMessages = m.spec.OneWay && k.newState != nil && m.spec.IsUndeclared() && m.level == guarantee.AtMostOnce
 	}
 }
 

@@ -26,7 +26,7 @@ import (
 // commit to the node of one of its actors (Scope.storeParts).
 
 // Atomically runs fn, and stores the changes of all its calls together. If fn returns an error,
-// nothing is stored. The calls must use the context that fn gets. Calls at AT_MOST_ONCE do not take
+// nothing is stored. The calls must use the context that fn gets. Methods that declare AT_MOST_ONCE do not take
 // part. If all calls only read, fn gets a consistent view of several actors.
 //
 // Atomically may run fn several times, because other transactions can be in the way. It returns the

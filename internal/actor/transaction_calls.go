@@ -10,10 +10,10 @@ import (
 	"strconv"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/digest"
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
@@ -39,12 +39,10 @@ func (s *Scope) Join(o *rpc.Call) (*Scope, *rpc.Failure) {
 		if fail := joinWatched(o); fail != nil {
 			return nil, fail
 		}
-	case o.Task.Kind != link.TaskCall:
+	case o.Task.Kind != link.TaskCall, isUndeclaredOneWay(o):
 		return nil, rpc.FailedPrecondition("%s sends a stored message, which cannot be part of Atomically: send it after "+
 			"Atomically has returned, or let a handler send it", o.Method.Path())
-	case o.Method.OneWay, o.Method.Streams:
-		return nil, s.storeSeen()
-	case o.Level == guarantee.AtMostOnce && !s.IsPreview() && !s.contains(o): // see Turn.owns
+	case o.Method.OneWay, o.Method.Streams, !s.owns(o):
 		return nil, s.storeSeen()
 	}
 
@@ -79,7 +77,7 @@ func (s *Scope) storeSeen() *rpc.Failure {
 
 // Next returns the description of the transaction for a call that has begun. id is that of a call which is made again, or empty.
 func (s *Scope) Next(o *rpc.Call, id string) (*transaction.CallData, *rpc.Failure) {
-	payload, err := proto.MarshalOptions{Deterministic: true}.Marshal(o.Request)
+	payload, err := digest.Encode(o.Request)
 	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}

@@ -503,6 +503,6 @@ func (a *activation) refuseQueued(w *linkv1.Wait, cycle string) {
 // inDeadlock returns the failure of a call that is refused to break this deadlock.
 func inDeadlock(cycle string) *rpc.Failure {
 	return rpc.FailedPrecondition("%s", rpc.CleanText("the call was refused, because it is in a deadlock: "+cycle+
-		": calls at AT_MOST_ONCE, streams and calls of hooks do not belong to their caller's transaction, so raise the level of "+
-		"the call, make it before the others, or pass the necessary data in the request"))
+		": methods that declare AT_MOST_ONCE, streams and calls of hooks do not belong to their caller's transaction, so raise the "+
+		"level of the call, make it before the others, or pass the necessary data in the request"))
 }

@@ -10,12 +10,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
-	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -177,30 +175,12 @@ func (c *call) newTransaction() transaction.Info {
 // of the root's group: only the staging of the root's turns writes the view, and an actor ends one turn at a time.
 func (s *Scope) isShared() bool { return !s.root.view.IsEmpty() }
 
-// owns reports whether a call of a handler belongs to the transaction of its turn. A call at
-// AT_MOST_ONCE belongs to it only if the transaction contains the called actor already. That actor
-// may be locked, and the call would wait for its own transaction.
-func (t *Turn) owns(o *rpc.Call) bool {
-	hasOneReply := !o.Method.OneWay && !o.Method.Streams && o.Task.Kind == link.TaskCall
-	if !hasOneReply || t.call.sort() == hookTurn {
-		return false
-	}
-
-	s := t.scope()
-	return alwaysJoins(o) || (s != nil && (s.IsPreview() || s.contains(o)))
-}
-
-// alwaysJoins reports whether a call of a handler belongs to its transaction, whichever actors that contains.
-func alwaysJoins(o *rpc.Call) bool {
-	return o.Level > guarantee.AtMostOnce && !o.Method.OneWay && !o.Method.Streams
-}
-
 // enlist adds a call to the transaction of its turn, which it begins if necessary.
 func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 	c := t.call
 	if c.method.spec.Options.NoSideEffects && !o.Method.Options.NoSideEffects {
 		return nil, rpc.FailedPrecondition("%s has the option NO_SIDE_EFFECTS, but the call of %s can have side effects: remove "+
-			"the option from the method", c.method.spec.Path(), o.Method.Path())
+			"the option from the method%s", c.method.spec.Path(), o.Method.Path(), adviceToDeclare(o.Method))
 	}
 
 	e := t.effects()

@@ -28,6 +28,9 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters or queues, or delete other actors: use another " +
 			"context than the handler's, such as that of a step")
 	}
+	if fail := t.deferUndeclared(o); fail != nil {
+		return nil, fail
+	}
 	if fail := t.keepInside(o); fail != nil {
 		return nil, fail
 	}

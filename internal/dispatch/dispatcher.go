@@ -153,7 +153,7 @@ func Atomically(ctx context.Context, from Caller, fn func(ctx context.Context) e
 	if d == nil {
 		return rpc.Refuse(connect.CodeInvalidArgument, "Atomically has no node to call through: pass a running Node").Err()
 	}
-	if err := from.Dispatcher().refusal(); err != nil {
+	if err := from.Dispatcher().refusal(ctx); err != nil {
 		return err
 	}
 

@@ -50,7 +50,7 @@ func newCall(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, ta
 		return nil, nil, take(ctx, p, spec, req, task)
 	}
 
-	d, err := dispatcherOf(p)
+	d, err := dispatcherOf(ctx, p)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -181,10 +181,6 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		o.Deadline = o.Began.Add(guarantee.MaxCallTime)
 		o.OwnDeadline = true
 	}
-
-	if fail == nil && o.leavesTransaction() {
-		d.warnIfUndeclared(o)
-	}
 	return fail
 }
 
@@ -192,24 +188,6 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 func isStep(ctx context.Context) bool {
 	turn, scope := actor.Inside(ctx)
 	return turn == nil && scope == nil && process.AttemptID(ctx) != 0
-}
-
-// leavesTransaction reports whether a handler or a function of Atomically makes a call that its commit will not contain.
-func (o *outgoing) leavesTransaction() bool {
-	isNested := o.turn != nil || o.scope != nil
-	return isNested && o.joined == nil && o.Task.Kind == link.TaskCall
-}
-
-// warnIfUndeclared warns of a call outside of its caller's transaction, if nobody has chosen its AT_MOST_ONCE.
-func (d *Dispatcher) warnIfUndeclared(o *outgoing) {
-	if o.Level != guarantee.AtMostOnce || !o.target.needsWarning.Load() {
-		return
-	}
-
-	hasWarned := d.Actors.WarnOfCallOutside(o.turn, &o.Call)
-	if hasWarned {
-		o.target.needsWarning.Store(false)
-	}
 }
 
 // number gives a call its ID. An EXACTLY_ONCE call waits while too many calls to its actor are outstanding.
@@ -313,7 +291,7 @@ func (d *Dispatcher) send(ctx context.Context, o *outgoing) (proto.Message, *rpc
 }
 
 // joinLate adds a refused call to the transaction of its caller, if another goroutine has added its actor meanwhile. The call has then
-// waited in a deadlock, because a call at AT_MOST_ONCE belongs to the transaction only if its actor does.
+// waited in a deadlock, because a call that is declared AT_MOST_ONCE belongs to the transaction only if its actor does.
 func (o *outgoing) joinLate(ctx context.Context, fail *rpc.Failure) bool {
 	isRefusal := fail.Code == connect.CodeFailedPrecondition && fail.Outcome == guarantee.NotExecuted
 	awaitsReply := !o.Method.OneWay && o.Task.Kind == link.TaskCall

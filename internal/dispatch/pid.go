@@ -1,9 +1,12 @@
 package dispatch
 
 import (
+	"context"
+
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 )
 
 // Pid is the address of an actor, together with the node that makes the calls.
@@ -45,8 +48,18 @@ type Caller interface {
 // Ref refers to a Dispatcher, or to none. It hides that type from the compiler of each package that has a Pid or a Caller. For
 // the same reason, no method of Ref, Pid, Queue or Read names a Dispatcher. See "Compile time" in docs/architecture.md.
 //
-// All working Refs of a node are equal, because programs compare Pids. So a Pid does not know which Self has made it.
-type Ref struct{ dispatcher any }
+// The Refs of a Node and of its actors differ, so two Pids of one actor may differ, too. The first field makes the compiler refuse ==.
+type Ref struct {
+	_          [0]func()
+	dispatcher any
+}
+
+// inActor is the content of a Ref for the code of an actor.
+type inActor struct{ dispatcher *Dispatcher }
+
+// ForActors returns a Ref to the same dispatcher that refuses contexts which no node has made. Only the context tells which handler makes
+// a call, so such a call would leave the handler's transaction unnoticed.
+func (r Ref) ForActors() Ref { return Ref{dispatcher: inActor{deref(r)}} }
 
 // refusing is the content of a Ref that makes no calls.
 type refusing struct {
@@ -55,12 +68,20 @@ type refusing struct {
 }
 
 // Refusing returns a Ref to the same dispatcher whose calls all fail.
-func (r Ref) Refusing(why *rpc.Failure) Ref { return Ref{&refusing{deref(r), why}} }
+func (r Ref) Refusing(why *rpc.Failure) Ref { return Ref{dispatcher: &refusing{deref(r), why}} }
 
-// refusal returns the error of a Ref that Refusing has made, and otherwise nil.
-func (r Ref) refusal() error {
-	if refused, ok := r.dispatcher.(*refusing); ok {
-		return refused.why.Err()
+// refusal returns the reason why the Ref makes no call with ctx, or nil.
+func (r Ref) refusal(ctx context.Context) error {
+	switch from := r.dispatcher.(type) {
+	case *refusing:
+		return from.why.Err()
+	case inActor:
+		if !clustertime.IsIn(ctx) { // a node gives its time to all contexts that it makes for the program
+			return rpc.FailedPrecondition("nothing was done, because a Self or a Process was used with a context that does not come from " +
+				"Cajun, such as context.Background(), so the call would not be rolled back with its handler: pass the context of the " +
+				"handler, hook or step, or one derived from it. For a call outside of the transaction, or from a goroutine that " +
+				"outlives the handler, pass Self.Context()").Err()
+		}
 	}
 	return nil
 }
@@ -70,7 +91,7 @@ func RefTo(d *Dispatcher) Ref {
 	if d == nil {
 		return Ref{}
 	}
-	return Ref{d}
+	return Ref{dispatcher: d}
 }
 
 // Of returns the dispatcher of a caller. It returns nil if the caller is nil, or has no node.
@@ -86,6 +107,8 @@ func deref(r Ref) *Dispatcher {
 	switch to := r.dispatcher.(type) {
 	case *Dispatcher:
 		return to
+	case inActor:
+		return to.dispatcher
 	case *refusing:
 		return to.dispatcher
 	}
@@ -93,9 +116,9 @@ func deref(r Ref) *Dispatcher {
 }
 
 // ResolveKind returns the dispatcher of a caller, and the identity under which its cluster stores the actors of a kind.
-func ResolveKind(from Caller, kind *rpc.Kind) (d *Dispatcher, identity string, err error) {
+func ResolveKind(ctx context.Context, from Caller, kind *rpc.Kind) (d *Dispatcher, identity string, err error) {
 	p := NewPid(from, kind, "")
-	d, err = dispatcherOf(p)
+	d, err = dispatcherOf(ctx, p)
 	if err != nil {
 		return nil, "", err
 	}
@@ -106,13 +129,13 @@ func ResolveKind(from Caller, kind *rpc.Kind) (d *Dispatcher, identity string, e
 	return d, info.Identity, nil
 }
 
-// dispatcherOf returns the dispatcher for a new call of a Pid, or the reason why the Pid cannot be used.
-func dispatcherOf(p Pid) (*Dispatcher, error) {
+// dispatcherOf returns the dispatcher for a new call of a Pid, or the reason why the Pid cannot be used with ctx.
+func dispatcherOf(ctx context.Context, p Pid) (*Dispatcher, error) {
 	d := deref(p.from)
 	if d == nil || p.kind == nil {
 		return nil, p.unusable()
 	}
-	if err := p.from.refusal(); err != nil {
+	if err := p.from.refusal(ctx); err != nil {
 		return nil, err
 	}
 	return d, nil

@@ -72,7 +72,7 @@ func (q Queue) SetLimits(ctx context.Context, limits queuespec.Limits) error {
 	if q.pid.kind == nil {
 		return noQueue()
 	}
-	d, err := dispatcherOf(q.pid)
+	d, err := dispatcherOf(ctx, q.pid)
 	if err != nil {
 		return err
 	}

@@ -191,8 +191,6 @@ type target struct {
 	throttles  throttles
 	// habit tells whether calls of the method from the goroutines of one handler overlap.
 	habit actor.Habit
-	// needsWarning is true if the method has no declared guarantee, until the node has warned of a call outside of a transaction.
-	needsWarning atomic.Bool
 	// showsWriteBehind is the result of rpc.Method.ShowsWriteBehind.
 	showsWriteBehind bool
 	// routes has the latest route to each shard that calls of the method have used.
@@ -262,7 +260,6 @@ func (rt *router) target(spec *rpc.Method) *target {
 		routes: make([]atomic.Pointer[cachedRoute], kind.Shards), lastOwners: rt.lastOwners.of(&kind)}
 	t.showsWriteBehind = spec.ShowsWriteBehind()
 	t.generation.Store(generation)
-	t.needsWarning.Store(spec.IsUndeclared(rt.Delivery))
 
 	cache.mu.Lock()
 	defer cache.mu.Unlock()

@@ -93,6 +93,7 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 	}
 
 	d := deref(read.Pid.from)
+	read.Pid.from = RefTo(d) // the feed calls with its own context, and for all its readers
 	readers := d.watches.readers.Add(1)
 	if readers > maxReaders {
 		d.watches.readers.Add(-1)
@@ -116,7 +117,7 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 func (read Read) check(ctx context.Context) error {
 	m := read.Method
 	p := read.Pid
-	_, unusable := dispatcherOf(p)
+	_, unusable := dispatcherOf(ctx, p)
 	switch {
 	case !m.Replies() || !m.Options.NoSideEffects:
 		return rpc.Refuse(connect.CodeInvalidArgument, "%s cannot be watched: a method needs one reply, and the option "+

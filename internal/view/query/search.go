@@ -56,7 +56,7 @@ type searchFunc func(context.Context, *search) *rpc.Failure
 // The answer contains every change that was acknowledged before the call, and in a handler all earlier turns of its actor.
 // Without a timeout, that of calls applies.
 func runSearch(ctx context.Context, q Query, r state.Range, timeout time.Duration, here, elsewhere searchFunc) error {
-	d, identity, err := dispatch.ResolveKind(q.caller, q.kind)
+	d, identity, err := dispatch.ResolveKind(ctx, q.caller, q.kind)
 	if err != nil {
 		return err
 	}

@@ -34,10 +34,7 @@ func TestSelfOfAbandonedInstance(t *testing.T) {
 			witness := c.cell("witness")
 			request := w.script(add(1))
 			if !hasBlocked {
-				if witness != w.cell("witness") {
-					w.t.Error("the Pids of the new Self and of the node differ")
-				}
-				return errOf(witness.Do(ctx, request))
+				return errOf(witness.Do(c.Context(), request))
 			}
 
 			errs := map[string]error{

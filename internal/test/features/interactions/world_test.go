@@ -37,6 +37,8 @@ type world struct {
 	t     *testing.T
 	ctx   context.Context
 	store *store
+	// entry is the node that makes the calls of the test, or nil for the first one of the Cluster.
+	entry *cajun.Node
 	// onActivate, onPassivate and onUndo have the hooks by the keys of their actors. Set them before the first call.
 	onActivate, onPassivate, onUndo map[string]handler
 	// onConstruct runs in the constructor of each cell, unless it is nil.
@@ -173,7 +175,12 @@ func later(f handler) handler {
 
 func errOf(_ any, err error) error { return err }
 
-func (w *world) cell(key string) seamsv1cajun.CellPid { return seamsv1cajun.NewCellPid(w.Node(0), key) }
+func (w *world) cell(key string) seamsv1cajun.CellPid {
+	if w.entry != nil {
+		return seamsv1cajun.NewCellPid(w.entry, key)
+	}
+	return seamsv1cajun.NewCellPid(w.Node(0), key)
+}
 
 func (w *world) check(err error) {
 	w.t.Helper()

@@ -100,60 +100,6 @@ func (k *till) call(ctx context.Context, from cajun.Caller, method string) (err 
 	return nil
 }
 
-func TestWarnsOfCallOutsideOfTransaction(t *testing.T) {
-	risks := map[string]string{"Add": "changes stay", "Read": "can be outdated", "Tell": "not stored"}
-	tests := map[string]struct {
-		declared, ofNode, ofCall guarantee.Level
-		warnings                 int
-	}{
-		"undeclared":           {warnings: 1},
-		"declared":             {declared: cajun.AtMostOnce},
-		"declared by the node": {ofNode: cajun.AtMostOnce},
-		"raised by the node":   {ofNode: cajun.ExactlyOnce},
-		"raised by the caller": {ofCall: cajun.AtLeastOnce},
-	}
-	for name, test := range tests {
-		for method, risk := range risks {
-			t.Run(name+"/"+method, func(t *testing.T) {
-				bubble.Test(t, func(t *testing.T) {
-					k := newTill(test.declared)
-					log := new(warnings)
-					ws := &wallets{run: func(ctx context.Context, w *wallet) error {
-						return k.call(cajun.WithLevel(ctx, test.ofCall), w.self, method)
-					}}
-					node := neutral.Start(t, 1, k.host(), ws.host(), cajun.WithDelivery(test.ofNode), log.option()).Node(0)
-
-					if _, err := defaultsv1cajun.NewWalletPid(node, "w").Run(neutral.Context(t), new(emptypb.Empty)); err != nil {
-						t.Fatal(err)
-					}
-					log.want(t, test.warnings, "guarantee")
-					log.want(t, test.warnings, "method=test.Till/"+method, "caller=defaults.v1.Wallet/Run", risk, "durable_actor")
-				})
-			})
-		}
-	}
-}
-
-func TestWarnsOfCallOutsideOfAtomically(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		k := newTill(guarantee.Unspecified)
-		log := new(warnings)
-		client := neutral.Start(t, 1, k.host(), log.option()).Client()
-
-		// Without a transaction, the caller of a failed call gets an error, and so expects no more than it gets.
-		if err := k.call(neutral.Context(t), client, "Add"); err != nil {
-			t.Fatal(err)
-		}
-		log.want(t, 0, "guarantee")
-
-		err := cajun.Atomically(neutral.Context(t), client, func(ctx context.Context) error { return k.call(ctx, client, "Add") })
-		if err != nil {
-			t.Fatal(err)
-		}
-		log.want(t, 1, "method=test.Till/Add", "caller=Atomically")
-	})
-}
-
 func TestWarnsOfMessageThatIsNotStored(t *testing.T) {
 	for declared, want := range map[guarantee.Level]int{guarantee.Unspecified: 1, cajun.AtMostOnce: 0} {
 		bubble.Test(t, func(t *testing.T) {

@@ -217,7 +217,7 @@ func send(ctx context.Context, from agent, q *request, method oneWay) error {
 			return promisesv1cajun.NewRoomPid(caller, q.to).Tell(ctx, m)
 		}
 		if !isCell(q.to) {
-			return promisesv1cajun.NewDeskPid(caller, q.to).Tell(ctx, m)
+			return tellDesk(ctx, q, caller, m)
 		}
 		return method(promisesv1cajun.NewCellPid(caller, q.to), ctx, m)
 	})

@@ -102,7 +102,7 @@ func call(ctx context.Context, from agent, q *request) error {
 	} else if q.way == wayGet {
 		m.Number, method = 0, promisesv1cajun.NewCellPid(caller, q.to).Get
 	} else if !isCell(q.to) {
-		method = promisesv1cajun.NewDeskPid(caller, q.to).Do
+		method = w.desk(q.from, caller, q.to).Do
 	}
 	if q.key != "" {
 		ctx = cajun.WithHeader(cajun.WithIdempotencyKey(ctx, q.key), numberHeader, fmt.Sprint(q.began))

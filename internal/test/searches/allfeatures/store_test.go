@@ -57,7 +57,7 @@ func (r *run) prove(ctx context.Context) error {
 	if r.w.provesBySQL {
 		return cajunpg.ExecNoWait(ctx, "select $1", text)
 	}
-	return promisesv1cajun.NewDeskPid(r.caller, notary).Note(ctx, &promisesv1.Proof{Text: text})
+	return r.w.desk(r, r.caller, notary).Note(ctx, &promisesv1.Proof{Text: text})
 }
 
 func (*actor) Note(context.Context, *promisesv1.Proof) error { return nil }

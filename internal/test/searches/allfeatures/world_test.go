@@ -50,6 +50,8 @@ type world struct {
 	store   *store
 	// metadata has no faults.
 	metadata *memmeta.Store
+	// undeclared is nil without the feature Undeclared.
+	undeclared *undeclaredDesk
 	// ledger is nil without the feature Sagas. turns has the request for each turn of its programs, by the name of the step.
 	ledger *randomprocess.Ledger
 	turns  sync.Map

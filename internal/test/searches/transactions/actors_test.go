@@ -239,7 +239,11 @@ func (a *actor) runCall(handler context.Context, s, plan *step) (view, error) {
 	ctx, cancel := limit(handler, s)
 	defer cancel()
 	if a.settings.Sabotage && s.Do == doLook {
-		ctx, cancel = context.WithTimeout(context.Background(), 50*time.Millisecond)
+		outside := context.Background()
+		if self, isActor := a.self.(*cajun.Self); isActor {
+			outside = self.Context()
+		}
+		ctx, cancel = context.WithTimeout(outside, 50*time.Millisecond)
 		defer cancel()
 	}
 	r := &historiesv1.Request{Plan: s.ID, Call: a.lastCall.Add(1), Hint: a.hint(s)}
@@ -286,6 +290,8 @@ func (a *actor) send(ctx context.Context, s *step, r *historiesv1.Request) (*his
 	from := a.self
 	key := a.settings.address(s.Key)
 	switch {
+	case a.isUndeclared(s):
+		return a.describe(s).Call(ctx, historiesv1cajun.NewBossPid(from, key).Pid, r)
 	case isBoss(s.Key) && s.Do == doLook:
 		return historiesv1cajun.NewBossPid(from, key).Look(ctx, r)
 	case isBoss(s.Key):

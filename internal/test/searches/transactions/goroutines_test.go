@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/simulation/faults"
 	historiesv1 "github.com/cajun-go/cajun/internal/test/searches/transactions/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/transactions/gen/v1/historiesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -80,30 +81,53 @@ type method = cajun.Method[*historiesv1.Request, *historiesv1.Reply]
 
 // methodUse identifies the calls that share a description of their method.
 type methodUse struct {
-	node   int
-	isBoss bool
-	do     action
+	node                 int
+	isBoss, isUndeclared bool
+	do                   action
 }
 
 // sendBeside is send for a call from a goroutine. A node lets all calls of a method run alone after one handler has called an actor,
 // and most plans call actors. So the calls after such a one get a new description of the method, about which the node knows nothing.
 func (a *actor) sendBeside(ctx context.Context, s *step, r *historiesv1.Request) (*historiesv1.Reply, error) {
-	use := methodUse{a.node, isBoss(s.Key), s.Do}
 	pid := historiesv1cajun.NewChainPid(a.self, a.settings.address(s.Key)).Pid
-	kind := &cajun.Kind{Name: historiesv1cajun.ChainKind, Delivery: guarantee.ExactlyOnce}
-	name := "Run"
-	if use.isBoss {
-		kind.Name, pid = historiesv1cajun.BossKind, historiesv1cajun.NewBossPid(a.self, a.settings.address(s.Key)).Pid
+	if isBoss(s.Key) {
+		pid = historiesv1cajun.NewBossPid(a.self, a.settings.address(s.Key)).Pid
 	}
+	m := a.describe(s)
+	if slices.ContainsFunc(s.Steps, (*step).isCall) {
+		defer a.methods.CompareAndDelete(a.useOf(s), m)
+	}
+	return m.Call(ctx, pid, r)
+}
+
+func (a *actor) useOf(s *step) methodUse {
+	return methodUse{a.node, isBoss(s.Key), a.isUndeclared(s), s.Do}
+}
+
+// describe returns a description of the method that a step calls.
+func (a *actor) describe(s *step) *method {
+	use := a.useOf(s)
+	kind := &cajun.Kind{Name: historiesv1cajun.ChainKind, Delivery: guarantee.ExactlyOnce}
+	if use.isBoss {
+		kind.Name = historiesv1cajun.BossKind
+	}
+	if use.isUndeclared {
+		kind.Delivery = guarantee.Unspecified
+	}
+	name := "Run"
 	if s.Do == doLook {
 		name = "Look"
 	}
 	m, _ := a.methods.LoadOrStore(use,
 		cajun.NewMethod[*historiesv1.Request, *historiesv1.Reply](kind, name, cajun.MethodOptions{NoSideEffects: s.Do == doLook}))
-	if slices.ContainsFunc(s.Steps, (*step).isCall) {
-		defer a.methods.CompareAndDelete(use, m)
-	}
-	return m.(*method).Call(ctx, pid, r)
+	return m.(*method)
+}
+
+// isUndeclared reports whether an inner call of an actor without a state has no declared level. It still belongs to the transaction. It is
+// not retried, so it would look like a hang after a fault that loses it.
+func (a *actor) isUndeclared(s *step) bool {
+	losesCalls := slices.ContainsFunc(a.settings.Faults, func(k faults.Kind) bool { return k != faults.Store })
+	return isBoss(s.Key) && !a.roots[s.ID] && s.ID%2 == 1 && !losesCalls
 }
 
 // isStopped reports whether a call has failed because its caller overlaps with other calls.

@@ -19,7 +19,7 @@ var (
 )
 
 func TestLoads(t *testing.T) {
-	if got, want := samev1.NewRoomPid(nil, "key"), samev1.NewRoomPid(nil, "key"); got != want {
+	if got, want := samev1.NewRoomPid(nil, "key"), samev1.NewRoomPid(nil, "key"); got.String() != want.String() {
 		t.Errorf("two Pids of one actor differ: %v, %v", got, want)
 	}
 }

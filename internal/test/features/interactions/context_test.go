@@ -1,0 +1,135 @@
+package interactions
+
+import (
+	"context"
+	"reflect"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
+)
+
+// useCaller does all that takes a Caller and a context, and returns the errors. The handlers add to the value of the witness.
+func (w *world) useCaller(ctx context.Context, from cajun.Caller) map[string]error {
+	witness := seamsv1cajun.NewCellPid(from, "witness")
+	request := w.script(add(1))
+	timer := cajun.Timer{Name: "t", After: time.Second}
+	errs := map[string]error{
+		"call":          errOf(witness.Do(ctx, request)),
+		"AT_MOST_ONCE":  errOf(witness.Try(ctx, request)),
+		"read":          errOf(witness.Get(ctx, new(seamsv1.Script))),
+		"message":       witness.Tell(ctx, request),
+		"one-way":       witness.Hint(ctx, request),
+		"Schedule":      cajun.Schedule(ctx, witness.Tell, request, timer),
+		"Unschedule":    cajun.Unschedule(ctx, witness, "other"),
+		"Cancel":        cajun.Cancel(ctx, witness.Flow),
+		"queue":         errOf(cajun.QueueOf(witness.Work).Status(ctx)),
+		"query":         errOf(seamsv1cajun.CellsByValue(from).Is(7).Count(ctx)),
+		"Atomically":    cajun.Atomically(ctx, from, func(ctx context.Context) error { return errOf(witness.Do(ctx, request)) }),
+		"derived value": errOf(witness.Do(cajun.WithHeader(ctx, "name", "value"), request)),
+	}
+	for _, err := range cajun.Watch(ctx, witness.Get, new(seamsv1.Script)) {
+		errs["Watch"] = err
+		break
+	}
+	return errs
+}
+
+// usesOfCaller is the value of the witness after useCaller.
+const usesOfCaller = 7
+
+func (w *world) wantForeignContext(errs map[string]error) {
+	w.t.Helper()
+	for name, err := range errs {
+		w.wantError(err, "pass Self.Context()")
+		if cajun.OutcomeOf(err) != guarantee.NotExecuted {
+			w.t.Errorf("%s: the outcome is %v", name, cajun.OutcomeOf(err))
+		}
+	}
+}
+
+func TestSelfRefusesForeignContext(t *testing.T) {
+	run(t, "handler", 1, func(w *world) {
+		w.do("a", func(_ context.Context, c *cell) error {
+			limited, cancel := context.WithTimeout(context.TODO(), time.Minute)
+			defer cancel()
+			for _, ctx := range []context.Context{context.Background(), limited, w.ctx} {
+				w.wantForeignContext(w.useCaller(ctx, c.Self))
+			}
+
+			err := cajun.SendAll(context.Background(), seamsv1cajun.CellPid.Tell, w.script(add(1)), cajun.Keys{"witness"})
+			w.wantError(err, "with the context that it gets")
+			return nil
+		})
+		time.Sleep(2 * time.Second)
+		w.want("witness", 0, "")
+	})
+	run(t, "workflow", 1, func(w *world) {
+		w.process = func(p *cajun.Process[*cell]) error {
+			return p.Turn("turn", func(_ context.Context, c *cell) error {
+				w.wantForeignContext(w.useCaller(context.Background(), p))
+				c.state.Notes = "ran"
+				return nil
+			})
+		}
+		w.check(w.cell("a").Flow(w.ctx, new(seamsv1.Script)))
+		time.Sleep(2 * time.Second)
+		w.want("a", 0, "ran")
+		w.want("witness", 0, "")
+	})
+}
+
+func TestSelfAcceptsContextsOfNode(t *testing.T) {
+	useAll := func(ctx context.Context, w *world, from cajun.Caller) {
+		for name, err := range w.useCaller(ctx, from) {
+			if err != nil {
+				w.t.Errorf("%s: %v", name, err)
+			}
+		}
+		time.Sleep(2 * time.Second)
+		w.want("witness", usesOfCaller, "")
+	}
+	selfOf := func(w *world, steps ...handler) (self *cajun.Self) {
+		w.do("a", all(steps...), func(_ context.Context, c *cell) error { self = c.Self; return nil })
+		time.Sleep(time.Second)
+		return self
+	}
+
+	run(t, "instance", 1, func(w *world) {
+		self := selfOf(w)
+		useAll(self.Context(), w, self)
+	})
+	run(t, "ended instance", 1, func(w *world) {
+		self := selfOf(w, leave)
+		w.wantError(errOf(seamsv1cajun.NewCellPid(self, "witness").Do(self.Context(), w.script(add(1)))), "cancel")
+		useAll(context.WithoutCancel(self.Context()), w, self)
+	})
+	run(t, "unit test", 1, func(w *world) {
+		useAll(context.Background(), w, cajun.NewSelf(w.Node(0), seamsv1cajun.CellKind, "a"))
+	})
+	run(t, "step", 1, func(w *world) {
+		w.process = func(p *cajun.Process[*cell]) error {
+			return p.Step("step", func(ctx context.Context, _ string) error {
+				return errOf(seamsv1cajun.NewCellPid(p, "witness").Do(ctx, w.script(add(1))))
+			})
+		}
+		w.check(w.cell("a").Flow(w.ctx, new(seamsv1.Script)))
+		time.Sleep(time.Second)
+		w.want("witness", 1, "")
+	})
+	run(t, "WithoutCancel", 1, func(w *world) {
+		pay := func(ctx context.Context, c *cell) error { return call("payee", add(1))(context.WithoutCancel(ctx), c) }
+		w.wantError(w.try(w.ctx, "a", pay, fail), errPlanned.Error())
+		w.do("a", pay)
+		w.want("payee", 1, "")
+	})
+}
+
+func TestPidsAreIncomparable(t *testing.T) {
+	if reflect.TypeFor[seamsv1cajun.CellPid]().Comparable() {
+		t.Error("== compiles for Pids, although it would tell those of a Self from those of a Node")
+	}
+}
