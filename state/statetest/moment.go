@@ -1,6 +1,8 @@
 package statetest
 
 import (
+	"errors"
+
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -13,6 +15,9 @@ func testMoment(e *env) {
 	w.write(c)
 	want := state.Snapshot{Version: 1, Record: []byte("record"), Rows: c.Put}
 	m, err := e.store.OpenMoment(e.ctx)
+	if errors.Is(err, state.ErrNoMoments) {
+		e.Skip("a moment would block all commits of this store")
+	}
 	if err != nil {
 		e.Fatal(err)
 	}
