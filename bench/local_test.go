@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/cajun-go/cajun"
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
@@ -26,6 +27,8 @@ func BenchmarkLocal(b *testing.B) {
 	plain := context.Background()
 	cancellable, cancel := context.WithCancel(plain)
 	defer cancel()
+	limited, stop := context.WithTimeout(plain, time.Hour)
+	defer stop()
 	for _, c := range []struct {
 		name string
 		call func(int) error
@@ -35,6 +38,7 @@ func BenchmarkLocal(b *testing.B) {
 		{"copied", func(int) error { _, err := pid.Echo(plain, req); return err }},
 		{"immutable-cancellable", func(int) error { _, err := pid.EchoShared(cancellable, req); return err }},
 		{"copied-cancellable", func(int) error { _, err := pid.Echo(cancellable, req); return err }},
+		{"copied-deadline", func(int) error { _, err := pid.Echo(limited, req); return err }},
 	} {
 		b.Run(c.name, func(b *testing.B) { run(b, 1, c.call) })
 	}

@@ -227,6 +227,7 @@ func comparisons() []comparison {
 		{what: "same, `immutable` ↓", subject: "immutable-cancellable"},
 		{what: "same, context that cannot be cancelled ↓", subject: "copied"},
 		{what: "same, both ↓", subject: "immutable"},
+		{what: "latency of a local call with a deadline ↓", subject: "copied-deadline"},
 	} {
 		c.with = "channel ping-pong"
 		c.unit = "ns/op"
