@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
-	"google.golang.org/protobuf/types/descriptorpb"
 )
 
 // Fields returns the fields of a message that readers may see, ordered by number.
@@ -22,12 +21,6 @@ func AllFields(m protoreflect.MessageDescriptor) (fields []protoreflect.FieldDes
 	}
 	slices.SortFunc(fields, func(a, b protoreflect.FieldDescriptor) int { return cmp.Compare(a.Number(), b.Number()) })
 	return fields
-}
-
-// IsHidden reports whether a field has protobuf's option debug_redact.
-func IsHidden(f protoreflect.FieldDescriptor) bool {
-	options, _ := f.Options().(*descriptorpb.FieldOptions)
-	return options.GetDebugRedact()
 }
 
 // IsShown reports whether a column may show a field. The bytes of an Any are a whole message, with its hidden fields.

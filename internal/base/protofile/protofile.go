@@ -1,4 +1,4 @@
-// Package protofile follows the imports of proto files.
+// Package protofile follows the imports of proto files, and lists their fields.
 package protofile
 
 import "google.golang.org/protobuf/reflect/protoreflect"

@@ -44,6 +44,7 @@ func (r *reader) compile(ctx context.Context) {
 
 	for i, file := range linked {
 		if result, ok := file.(linker.Result); ok {
+			r.Files[i].markHidden(result)
 			r.Files[i].Linked, r.Files[i].Descriptor = result, Descriptor(result)
 		}
 	}

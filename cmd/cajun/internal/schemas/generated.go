@@ -53,9 +53,12 @@ func ReadHeader(text string) (Header, bool) {
 // rawDescriptor matches the start of the encoded descriptor in the code of protoc-gen-go.
 var rawDescriptor = regexp.MustCompile(`(?m)^(?:const|var) \w+_rawDesc = `)
 
-// descriptorIn returns the normalized descriptor in the code of protoc-gen-go, or nil. The code has it as a sum of strings, or as a
-// list of bytes in older versions.
-func descriptorIn(text string) *descriptorpb.FileDescriptorProto {
+// descriptorIn returns the normalized descriptor in the code of protoc-gen-go, or nil.
+func descriptorIn(text string) *descriptorpb.FileDescriptorProto { return decode(encodedIn(text)) }
+
+// encodedIn returns the encoded descriptor in the code of protoc-gen-go, or nil. The code has it as a sum of strings, or as a list of
+// bytes in older versions.
+func encodedIn(text string) []byte {
 	start := rawDescriptor.FindStringIndex(text)
 	if start == nil {
 		return nil
@@ -82,7 +85,7 @@ func descriptorIn(text string) *descriptorpb.FileDescriptorProto {
 			}
 			encoded = append(encoded, byte(number))
 		case token.SEMICOLON, token.EOF:
-			return decode(encoded)
+			return encoded
 		}
 	}
 }

@@ -16,7 +16,7 @@ import (
 
 // This file removes from descriptors and from proto files what has no effect on stored data:
 //
-//   - Custom options of others, so that a file compiles without the dependencies that declare them.
+//   - Custom options of others, so that a file compiles without the dependencies that declare them. hidden.go keeps their debug_redact.
 //   - What edition 2024 adds to edition 2023, which is the last one that the compiler knows. These additions are about the
 //     visibility of names, their style and the generated API. Both editions encode messages alike.
 
@@ -100,17 +100,19 @@ func asEdition2023(source []byte) []byte {
 }
 
 // parse parses a proto file, and removes the options that have no effect on stored data. An error begins with name and a position.
-func parse(name string, source []byte) (parser.Result, error) {
+// It also returns the options that the fields had before.
+func parse(name string, source []byte) (parser.Result, writtenOptions, error) {
 	handler := reporter.NewHandler(nil)
 	syntax, err := parser.Parse(name, bytes.NewReader(asEdition2023(source)), handler)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	parsed, err := parser.ResultFromAST(syntax, true, handler)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
+	written := writtenIn(parsed.FileDescriptorProto())
 	eachMessage(parsed.FileDescriptorProto().ProtoReflect(), func(m protoreflect.Message) {
 		field := m.Descriptor().Fields().ByName("uninterpreted_option")
 		if field == nil || !m.Has(field) {
@@ -128,7 +130,7 @@ func parse(name string, source []byte) (parser.Result, error) {
 		}
 		options.Truncate(kept)
 	})
-	return parsed, nil
+	return parsed, written, nil
 }
 
 // namesIrrelevant is like isIrrelevant, for a part of an option's name in a proto file. That name can be relative to the package.

@@ -237,12 +237,13 @@ func (r *reader) addSource(f *File) *descriptorpb.FileDescriptorProto {
 		r.problems[f.Name] = err
 		return nil
 	}
-	parsed, err := parse(f.Name, content)
+	parsed, written, err := parse(f.Name, content)
 	if err != nil {
 		r.problems[f.Name] = err
 		return nil
 	}
 
+	f.written = written
 	r.inputs[f.Name] = protocompile.SearchResult{ParseResult: parsed}
 	return parsed.FileDescriptorProto()
 }

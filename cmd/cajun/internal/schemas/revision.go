@@ -136,7 +136,7 @@ func (r *reader) ownName(file string, content []byte) string {
 		}
 	}
 
-	parsed, err := parse(inRepository, content)
+	parsed, _, err := parse(inRepository, content)
 	if err != nil {
 		return ""
 	}

@@ -44,6 +44,8 @@ type File struct {
 	// generated is the descriptor in code. Both are nil without Code.
 	generated *descriptorpb.FileDescriptorProto
 	code      *code
+	// written is nil unless the file is compiled from Source.
+	written writtenOptions
 }
 
 // Err returns an error if the set may lack actors, or have wrong declarations for one.

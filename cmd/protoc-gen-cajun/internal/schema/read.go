@@ -33,6 +33,7 @@ func Read(gen *protogen.Plugin, settings Settings) ([]*File, error) {
 	}
 	refuseUnusedIndexes(protos, &found)
 	refuseUnusedCollections(protos, &found)
+	refuseLostRedaction(protos, &found)
 	checkAliases(protos, &found)
 	checkHomes(protos, &found)
 	if !refuseUnnamed(protos, &found) {
