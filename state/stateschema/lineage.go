@@ -52,13 +52,19 @@ func Forget(ctx context.Context, store state.Store, kind string) (bool, error) {
 		}
 		var commits []state.Commit
 		for _, name := range slices.Sorted(maps.Keys(known)) {
-			if h := known[name]; len(h.Schemas) > 0 && h.Schemas[0].Service == nil { // stored work keeps the names of its methods
-				commit, err := h.reset(name)
-				if err != nil {
-					return false, err
-				}
-				commits = append(commits, commit)
+			h := known[name]
+			if len(h.Schemas) == 0 || isForgotten(name) || h.Schemas[0].Service != nil { // stored work keeps the names of its methods
+				continue
 			}
+			commits, err = h.appendForgotten(ctx, store, commits, name)
+			if err != nil {
+				return false, err
+			}
+			commit, err := h.reset(name)
+			if err != nil {
+				return false, err
+			}
+			commits = append(commits, commit)
 		}
 		err = write(ctx, store, commits)
 		if !isConflict(err) {

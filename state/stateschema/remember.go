@@ -75,7 +75,7 @@ type History struct {
 // The message with the collections of a kind has the key RowsOf(identity). It is an empty message if the kind has none.
 //
 // With the code of a RefusedError, Remember forgets the earlier schemas of the refused kinds, except for the keys of
-// collections. The code has no effect for other schemas, and none later.
+// collections. The code has no effect for other schemas, and none later. See ForgottenOf for what remains of them.
 //
 // A program must not write states before Remember has returned. After an error other than a *RefusedError, the schemas
 // may have been stored, and a retry is safe.
@@ -108,6 +108,12 @@ func RememberSchemas(ctx context.Context, store state.Store, now map[string]*sta
 			commit, changed, err := known[kind].add(kind, now[kind], replace)
 			if err != nil {
 				return err
+			}
+			if changed && replace {
+				commits, err = known[kind].appendForgotten(ctx, store, commits, kind)
+				if err != nil {
+					return err
+				}
 			}
 			if changed {
 				commits = append(commits, commit)

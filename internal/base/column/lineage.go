@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
@@ -19,7 +20,7 @@ type Lineage struct {
 	// EarlierNames has the other names of the present fields.
 	EarlierNames map[protoreflect.FullName][]string
 	// Unreadable has the names whose values are hidden as a whole, each with the number that its field had. The first name of a change stands
-	// alone. The others follow the full name of their present message. The number of a collection is negative.
+	// alone. The others follow the full name of their present message. The number of a collection is negative. See also numberIn.
 	Unreadable map[string]int
 	// InRemovedRows has the fields that this program hides within the rows of removed collections, by the numbers of these.
 	InRemovedRows map[uint32][]protoreflect.FieldDescriptor
@@ -35,14 +36,14 @@ func NewLineage(state, rows protoreflect.MessageDescriptor, ofState, ofRows []*s
 				l.EarlierNames[f.FullName()] = append(l.EarlierNames[f.FullName()], string(old.name))
 			}
 			if v.isUnreadable(old, m) {
-				l.Unreadable[string(m.FullName().Append(old.name))] = int(old.number)
+				l.Unreadable[string(m.FullName().Append(old.name))] = old.numberIn(m)
 			}
 		}
 	}
 	for _, old := range v.fieldsOf(stateRoot) {
 		// A list that has become a collection is read like that. The other way round, nothing would tell the hidden fields of the keys.
 		if v.isUnreadable(old, state) && (v.wasHidden(old) || !old.hasMovedTo(rows)) {
-			l.Unreadable[string(old.name)] = int(old.number)
+			l.Unreadable[string(old.name)] = old.numberIn(state)
 		}
 	}
 	for _, old := range v.fieldsOf(rowsRoot) {
@@ -68,6 +69,7 @@ type declaration struct {
 	name        protoreflect.Name
 	number      uint32
 	isHidden    bool
+	isMap       bool
 	// present is nil if the declaration is from a stored schema.
 	present protoreflect.FieldDescriptor
 }
@@ -78,6 +80,21 @@ func (d declaration) fieldIn(m protoreflect.MessageDescriptor) protoreflect.Fiel
 		return nil
 	}
 	return m.Fields().ByNumber(protoreflect.FieldNumber(d.number))
+}
+
+// hasOtherShape reports whether a field with the number of a stored one cannot lead a reader through the messages in its values. A reset
+// of the schemas allows such a change.
+func (d declaration) hasOtherShape(f protoreflect.FieldDescriptor) bool {
+	return d.message != "" && (f.Message() == nil || f.IsMap() != d.isMap)
+}
+
+// numberIn returns the number of a stored field for Lineage.Unreadable. If m has that number with another shape, the result is one that
+// no field can have, so that no reader takes the two for one field.
+func (d declaration) numberIn(m protoreflect.MessageDescriptor) int {
+	if f := d.fieldIn(m); f != nil && d.hasOtherShape(f) {
+		return int(protowire.MaxValidNumber) + int(d.number)
+	}
+	return int(d.number)
 }
 
 // hasMovedTo reports whether rows has a field with the same name and message, perhaps in another package. rows may be nil.
@@ -133,7 +150,7 @@ func (v *versions) addPresent(m protoreflect.MessageDescriptor) {
 	}
 	v.present = append(v.present, m)
 	for _, f := range append(AllFields(m), Extensions(m)...) {
-		v.add(declaration{m.FullName(), MessageName(f), f.Name(), uint32(f.Number()), !IsShown(f), f})
+		v.add(declaration{m.FullName(), MessageName(f), f.Name(), uint32(f.Number()), !IsShown(f), f.IsMap(), f})
 		v.addPresent(f.Message())
 	}
 }
@@ -146,7 +163,8 @@ func (v *versions) addStored(s *statev1.StateSchema, root protoreflect.MessageDe
 	for _, m := range s.GetMessages() {
 		stored := protoreflect.FullName(m.GetName())
 		for _, f := range m.GetFields() {
-			d := declaration{in: stored, name: protoreflect.Name(f.GetName()), number: f.GetNumber(), isHidden: f.GetIsHidden()}
+			d := declaration{in: stored, name: protoreflect.Name(f.GetName()), number: f.GetNumber(), isHidden: f.GetIsHidden(),
+				isMap: f.GetCardinality() == statev1.SchemaCardinality_SCHEMA_CARDINALITY_MAP}
 			if kind := protoreflect.Kind(f.GetType()); kind == protoreflect.MessageKind || kind == protoreflect.GroupKind {
 				d.message = nameOf(f.GetIndex())
 			}
@@ -222,6 +240,9 @@ func (v *versions) hiddenWithin(d declaration) (hidden []declaration) {
 // isUnreadable applies the rule of Lineage to a field and the present version of its message, which may be nil.
 func (v *versions) isUnreadable(old declaration, now protoreflect.MessageDescriptor) bool {
 	f := old.fieldIn(now)
+	if f != nil && old.hasOtherShape(f) {
+		f = nil
+	}
 	if old.present != nil || (f != nil && (f.Name() == old.name || IsHidden(f))) {
 		return false
 	}

@@ -239,7 +239,7 @@ func (w *Writer) entry(stored []byte) (err error) {
 	}
 	if k := w.kind; !w.hasHidden {
 		if w.hiders[k] == nil {
-			w.hiders[k] = difference.NewHider(k.messages[declared.State], k.specs, k.Schemas[declared.State], k.Schemas[declared.Rows])
+			w.hiders[k] = difference.NewHider(k.messages[declared.State], k.specs, k.Schemas.WithForgotten(declared.State), k.Schemas.WithForgotten(declared.Rows))
 		}
 		w.hide(l, e.ProtoReflect())
 		before := proto.CloneOf(e)

@@ -104,7 +104,7 @@ func (alreadySealed) Seal(_ context.Context, seals []state.Seal) []error {
 // SchemasOf returns the schemas of the state and the rows of a hosted kind. It also works on a full store, because the node has sealed
 // their shard at its start.
 func (l *Local) SchemasOf(ctx context.Context, kind string) (map[string]stateschema.History, error) {
-	names := []string{kind, stateschema.RowsOf(kind)}
+	names := stateschema.Recorded(kind)
 	known, err := stateschema.Load(ctx, alreadySealed{l.State}, names)
 	if errors.As(err, new(*state.FencedError)) {
 		return stateschema.Load(ctx, l.State, names)
@@ -119,7 +119,9 @@ func (l *Local) historyHider(ctx context.Context, kind string) (*history.Hider, 
 		return nil, err
 	}
 	hosted := l.Actors.Kinds[kind]
-	return history.NewHider(hosted.State(), hosted.Collections(), known[kind].Schemas, known[stateschema.RowsOf(kind)].Schemas), nil
+	ofState := stateschema.WithForgotten(known, kind)
+	ofRows := stateschema.WithForgotten(known, stateschema.RowsOf(kind))
+	return history.NewHider(hosted.State(), hosted.Collections(), ofState, ofRows), nil
 }
 
 // namesOfField returns the names that a field such as address.city has had in the programs of a kind, because an entry keeps the name
@@ -135,15 +137,14 @@ func (l *Local) namesOfField(ctx context.Context, kind, field string) (names []s
 		path = field[:i]
 		element = field[i:]
 	}
-	isDeclared := false
+	isDeclared := len(known[kind].Schemas) > 0
 	for _, h := range known {
-		isDeclared = isDeclared || len(h.Schemas) > 0
 		for _, name := range namesOfPath(h.Schemas, strings.Split(path, ".")) {
 			names = append(names, name+element)
 		}
 	}
 	switch {
-	case !isDeclared: // an operator has reset the schemas
+	case names == nil && !isDeclared: // an operator has reset the schemas
 		return []string{field}, nil
 	case names == nil:
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the kind has never had a field with this name: write it as in the proto file")

@@ -2,6 +2,7 @@
 package hiddenfields
 
 import (
+	"errors"
 	"testing"
 
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -12,9 +13,12 @@ import (
 	"github.com/cajun-go/cajun/state/stateschema"
 )
 
+// forget is no program, but an operator who resets the schemas.
+const forget = ""
+
 // A Case is a sequence of programs.
 type Case struct {
-	// Programs are proto files with the message State, and perhaps Rows.
+	// Programs are proto files with the message State, and perhaps Rows. One that the earlier ones refuse resets their schemas.
 	Programs []string
 	// Changes has stored changes, and how the last program shows them.
 	Changes map[string]string
@@ -49,7 +53,17 @@ func Cases() map[string]Case {
 			"message State { repeated Key keys = 1; } message Key { int32 pin = 2 [debug_redact = true]; }", "message State {}"}, wholeList},
 		"Any removed": {[]string{"message State { google.protobuf.Any a = 1; }", "message State {}"},
 			map[string]string{`a = {"@type":"x/Card","value":{"pin":7}}`: "a = (hidden)"}},
-		"never hidden": {[]string{list + code, "message State {}"}, map[string]string{"cards[0].code = 7": "cards[0].code = 7"}},
+		"removed, then reset":       {[]string{list + code, list + pin, list + neither, forget, list + neither}, onlyCode},
+		"renamed, then reset twice": {[]string{list + code, forget, list + pin, forget, list + pin}, onlyCode},
+		"number reused by a reset":  {[]string{list + code, list + pin, list + "message Card { int32 n = 1; string color = 2; }"}, onlyCode},
+		"collection removed, then reset": {[]string{rows + code, rows + pin, "message State {} message Rows {}", forget, "message State {}"},
+			wholeList},
+		"message turned into a number": {[]string{profile + code, profile + pin, outer + "message Profile { int32 card = 1; int32 age = 2; }"},
+			wholeCard},
+		"list turned into a map":     {[]string{list + code, list + pin, "message State { map<int32, int32> cards = 1; }"}, wholeList},
+		"list turned into a message": {[]string{list + code, list + pin, forget, "message State { Card cards = 1; }" + pin}, onlyCode},
+		"never hidden, then reset":   {[]string{list + code, forget, "message State {}"}, map[string]string{"cards[0].code = 7": "cards[0].code = 7"}},
+		"never hidden":               {[]string{list + code, "message State {}"}, map[string]string{"cards[0].code = 7": "cards[0].code = 7"}},
 	}
 }
 
@@ -60,19 +74,29 @@ func (c Case) Deploy(t *testing.T) (state, rows protoreflect.MessageDescriptor, 
 	parts := []string{"k", stateschema.RowsOf("k")}
 	defer store.Close()
 	for _, program := range c.Programs {
+		if program == forget {
+			if _, err := stateschema.Forget(t.Context(), store, parts[0]); err != nil {
+				t.Fatal(err)
+			}
+			continue
+		}
 		all := protosource.Compile(t, `syntax = "proto3"; import "google/protobuf/any.proto"; import "cajun/v1/options.proto"; `+program).Messages()
 		state, rows = all.ByName("State"), all.ByName("Rows")
 		declared := map[string]protoreflect.MessageDescriptor{parts[0]: state}
 		if rows != nil {
 			declared[parts[1]] = rows
 		}
-		if err := stateschema.Remember(t.Context(), store, declared, ""); err != nil {
+		err := stateschema.Remember(t.Context(), store, declared, "")
+		if refused, ok := errors.AsType[*stateschema.RefusedError](err); ok {
+			err = stateschema.Remember(t.Context(), store, declared, refused.Code)
+		}
+		if err != nil {
 			t.Fatal(err)
 		}
 	}
-	known, err := stateschema.Load(t.Context(), store, parts)
+	known, err := stateschema.Load(t.Context(), store, stateschema.Recorded(parts[0]))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return state, rows, known[parts[0]].Schemas, known[parts[1]].Schemas
+	return state, rows, stateschema.WithForgotten(known, parts[0]), stateschema.WithForgotten(known, parts[1])
 }
