@@ -135,17 +135,21 @@ func (a Admin) ListApprovals(ctx context.Context, r *adminv1.ListApprovalsReques
 			eraseData(s.State)
 		}
 		if r.GetId() != "" || r.GetAll() || statusOf(s.State) == approvalv1.Status_STATUS_WAITING {
-			reply.Approvals = append(reply.Approvals, describe(s.Pid.Key(), s.State))
+			reply.Approvals = append(reply.Approvals, describe(ctx, a.Node, s.Pid.Key(), s.State))
 		}
 	}
 	reply.NextPageToken = next
 	return reply, nil
 }
 
-func describe(id string, r *approvalv1.Record) *adminv1.Approval {
+// describe returns a question without the values that are hidden now.
+func describe(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record) *adminv1.Approval {
 	q := r.GetQuestion()
+	kinds := effect.Kinds(n.Runtime().Kind)
+	request := kinds.HideRequest(ctx, r.GetKind(), r.GetMethod(), q.GetRequest())
+	changes := kinds.HideEffect(ctx, r.GetKind(), q.GetEffect(), q.GetHiddenFieldsHash())
 	return &adminv1.Approval{Id: id, Status: statusName(r), Asked: r.GetAsked(), Kind: r.GetKind(), Method: r.GetMethod(), Key: q.GetKey(),
-		Principal: q.GetPrincipal(), Request: q.GetRequest(), Effect: q.GetEffect(), Reason: q.GetReason(), IsErased: q == nil,
+		Principal: q.GetPrincipal(), Request: request, Effect: changes, Reason: q.GetReason(), IsErased: q == nil,
 		Operator: r.GetDecision().GetOperator(), Decided: r.GetDecision().GetTime()}
 }
 
@@ -175,7 +179,7 @@ func (a Admin) DecideApproval(ctx context.Context, r *adminv1.DecideApprovalRequ
 	if err != nil {
 		return nil, err
 	}
-	return &adminv1.DecideApprovalResponse{Approval: describe(r.GetId(), record)}, nil
+	return &adminv1.DecideApprovalResponse{Approval: describe(ctx, a.Node, r.GetId(), record)}, nil
 }
 
 // approve makes the call of a question, and stores the decision in its commit. If the effect has changed, the question goes on with
@@ -192,7 +196,7 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 		decided = proto.CloneOf(asked)
 		decided.Status = approvalv1.Status_STATUS_APPROVED
 		if !result.IsReplayed {
-			decided.Question.Effect, decided.Question.Subjects = result.Effect, subjects(result.Exists)
+			setEffect(ctx, n, decided, result.Effect, result.Exists)
 		}
 		if slices.ContainsFunc(result.Effect.GetActors(), (*effectv1.Actor).GetIsDeleted) {
 			decided.Question = nil
@@ -210,7 +214,8 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 	}
 	asked.Status = approvalv1.Status_STATUS_WAITING
 	asked.Decision = nil
-	asked.Question.Effect, asked.Question.Subjects, asked.Question.Reason = forOperators(result), subjects(result.Existed), ""
+	asked.Question.Reason = ""
+	setEffect(ctx, n, asked, forOperators(result), result.Existed)
 	_, err = pid.Decide(ctx, asked)
 	return asked, err
 }

@@ -92,14 +92,15 @@ func Ask(ctx context.Context, n *cajun.Node, c effect.Proposal, preview effect.T
 	if err != nil {
 		return "", err
 	}
-	q := &approvalv1.Question{Key: c.Key, Principal: c.Principal, Request: effect.Show(c.Request, c.Kind.Types()), Effect: forOperators(preview),
-		Subjects: subjects(preview.Existed)}
+	q := &approvalv1.Question{Key: c.Key, Principal: c.Principal, Request: effect.Show(c.Request, c.Kind.Types())}
 	q.Call, err = seal(ctx, n, id, c)
 	if err != nil {
 		return "", err
 	}
-	_, err = approvalv1cajun.NewApprovalPid(n, id).Ask(ctx, &approvalv1.Record{Status: approvalv1.Status_STATUS_WAITING, Asked: timestamppb.Now(),
-		Kind: string(c.Kind.Descriptor().FullName()), Method: c.Method.Spec().Name, Question: q})
+	r := &approvalv1.Record{Status: approvalv1.Status_STATUS_WAITING, Asked: timestamppb.Now(),
+		Kind: string(c.Kind.Descriptor().FullName()), Method: c.Method.Spec().Name, Question: q}
+	setEffect(ctx, n, r, forOperators(preview), preview.Existed)
+	_, err = approvalv1cajun.NewApprovalPid(n, id).Ask(ctx, r)
 	return id, err
 }
 
@@ -133,6 +134,14 @@ func forOperators(preview effect.TryResult) *cajun.Effect {
 	e := proto.CloneOf(preview.Effect)
 	e.Id = preview.ForOperators
 	return e
+}
+
+// setEffect gives the question of a record an effect, and the actors in it that have data.
+func setEffect(ctx context.Context, n *cajun.Node, r *approvalv1.Record, e *cajun.Effect, actors []state.Actor) {
+	q := r.GetQuestion()
+	q.Effect = e
+	q.Subjects = subjects(actors)
+	q.HiddenFieldsHash, _ = effect.Kinds(n.Runtime().Kind).HashOfHidden(ctx, r.GetKind(), e) // without it, readers hide more
 }
 
 func subjects(actors []state.Actor) (all []*approvalv1.Subject) {

@@ -22,8 +22,9 @@ type Hider struct {
 	roots []protoreflect.MessageDescriptor
 	specs []*rowspec.Spec
 	past  *column.Lineage
-	// isInAny is true for the content of an Any. No schema has its earlier fields, so each unknown name may be that of a hidden one.
-	isInAny bool
+	types column.Types
+	// isStrict is true if no schema has the earlier fields, as in an Any. Then each unknown name may be that of a hidden field.
+	isStrict bool
 }
 
 // NewHider returns the Hider of a kind. state may be nil. The schemas are those that programs have declared for the state and the rows.
@@ -32,7 +33,17 @@ func NewHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, ofSta
 	if i := slices.IndexFunc(specs, func(s *rowspec.Spec) bool { return s.Field != nil }); i >= 0 {
 		rows = specs[i].Field.ContainingMessage()
 	}
-	return &Hider{roots: []protoreflect.MessageDescriptor{state, rows}, specs: specs, past: column.NewLineage(state, rows, ofState, ofRows)}
+	return &Hider{roots: []protoreflect.MessageDescriptor{state, rows}, specs: specs, past: column.NewLineage(state, rows, ofState, ofRows),
+		types: protoregistry.GlobalTypes}
+}
+
+// NewStrictHider returns a Hider without the schemas of earlier programs. It also hides the values of all fields that it does not know.
+// state may be nil.
+func NewStrictHider(state protoreflect.MessageDescriptor, specs []*rowspec.Spec, types column.Types) *Hider {
+	h := NewHider(state, specs, nil, nil)
+	h.types = types
+	h.isStrict = true
+	return h
 }
 
 // isUnreadable reports whether all values under a name are hidden. in is empty for the first name of a change.
@@ -43,7 +54,7 @@ func (h *Hider) isUnreadable(name string, in protoreflect.FullName) bool {
 // find returns the field that has or had a name, or nil. If several had it, it prefers a hidden one.
 func (h *Hider) find(name string, in protoreflect.MessageDescriptor) protoreflect.FieldDescriptor {
 	if extension, ok := strings.CutPrefix(name, "["); ok {
-		if t, err := protoregistry.GlobalTypes.FindExtensionByName(protoreflect.FullName(strings.TrimSuffix(extension, "]"))); err == nil {
+		if t, err := h.types.FindExtensionByName(protoreflect.FullName(strings.TrimSuffix(extension, "]"))); err == nil {
 			return t.TypeDescriptor()
 		}
 	}
@@ -62,10 +73,33 @@ func (h *Hider) find(name string, in protoreflect.MessageDescriptor) protoreflec
 // Hide changes an entry, so that it has no value of a field that is hidden now.
 func (h *Hider) Hide(e *historyv1.Entry) {
 	for _, c := range e.GetChanges() {
-		for _, root := range h.roots { // a field of the state and a collection can have the same name, so the rules of both apply
-			h.hideChange(c, root)
+		h.HideChange(c)
+	}
+}
+
+// HideChange is Hide for one change.
+func (h *Hider) HideChange(c *historyv1.Change) {
+	roots := h.roots
+	if h.isStrict {
+		first := c.GetField()[:strings.IndexAny(c.GetField()+".", ".[")]
+		knowing := slices.DeleteFunc(slices.Clone(roots), func(root protoreflect.MessageDescriptor) bool { return h.find(first, root) == nil })
+		roots = roots[:1]
+		if len(knowing) > 0 {
+			roots = knowing
 		}
 	}
+	for _, root := range roots { // a field of the state and a collection can have the same name, so the rules of both apply
+		h.hideChange(c, root)
+	}
+}
+
+// HideMessage returns a result of Writer.Message without the values of the fields that are hidden now.
+func (h *Hider) HideMessage(text string, m protoreflect.MessageDescriptor) string {
+	if !strings.HasPrefix(text, "{") { // a time or a duration
+		return text
+	}
+	shown, _ := h.message(text, m)
+	return shown
 }
 
 // hideChange is Hide for a change, if that is one of a field of root.
@@ -100,6 +134,9 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 			return before, nil, true
 		}
 		f = h.find(rest[:end], in)
+		if f == nil && (h.isStrict || isExtension(rest)) {
+			return before, nil, true
+		}
 		if f == nil {
 			return name, nil, strings.HasSuffix(rest[:end], "…")
 		}
@@ -127,6 +164,9 @@ func (h *Hider) follow(name string, in protoreflect.MessageDescriptor) (shown st
 	// If the name is cut, it may have led to any field of the message.
 	return name, f, f != nil && f.Message() != nil && strings.HasSuffix(name, "…")
 }
+
+// isExtension reports whether a name begins with that of an extension. No schema remembers whether a removed one was hidden.
+func isExtension(name string) bool { return strings.HasPrefix(name, "[") }
 
 // hideKeys returns a text of keys without their hidden fields.
 func hideKeys(text string, s *rowspec.Spec) string {
@@ -164,6 +204,8 @@ func ReplaceKeys(text string, replace func(i int, value string) string) string {
 // value returns the first value in a text without hidden parts, and the rest of the text. f is nil if the program lacks its field.
 func (h *Hider) value(text string, f protoreflect.FieldDescriptor) (shown, rest string) {
 	switch {
+	case h.isStrict && f != nil && f.Message() == nil && strings.HasPrefix(strings.TrimPrefix(text, "["), "{"): // it was a message
+		return Hidden, text[ValueEnd(text):]
 	case f == nil || f.Message() == nil || text == "" || (text[0] != '[' && text[0] != '{'):
 		n := ValueEnd(text)
 		return text[:n], text[n:]
@@ -189,12 +231,13 @@ func (h *Hider) message(text string, m protoreflect.MessageDescriptor) (shown, r
 		case name == "@type":
 			shown, rest = h.value(value, nil)
 			url, _ := strconv.Unquote(shown)
-			if t, err := protoregistry.GlobalTypes.FindMessageByURL(url); err == nil {
+			if t, err := h.types.FindMessageByURL(url); err == nil {
 				packed = t.Descriptor()
 			}
 		case m.FullName() == column.Any && value[0] == '{' && packed != nil:
-			shown, rest = (&Hider{past: h.past, isInAny: true}).message(value, packed)
-		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f), f == nil && h.isInAny, h.isUnreadable(name, m.FullName()):
+			shown, rest = (&Hider{past: h.past, types: h.types, isStrict: true}).message(value, packed)
+		case m.FullName() == column.Any && value[0] == '{', f != nil && column.IsHidden(f), f == nil && (h.isStrict || isExtension(name)),
+			h.isUnreadable(name, m.FullName()):
 			shown, rest = Hidden, value[ValueEnd(value):]
 		default:
 			shown, rest = h.value(value, f)
@@ -240,6 +283,7 @@ func ValueEnd(text string) int {
 		case isQuoted:
 		case c == '[' || c == '{':
 			depth++
+		case c == ' ' && strings.HasPrefix(text, "now") && strings.HasPrefix(text[i+1:], "("): // a time with its number
 		case depth == 0 && (c == ',' || c == ' ' || c == ']' || c == '}'):
 			return i
 		case c == ']' || c == '}':

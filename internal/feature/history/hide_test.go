@@ -97,6 +97,8 @@ func TestHide(t *testing.T) {
 		`(unknown fields) = (none)`:                       "",
 		`cards[all] = {"name":"a"}`:                       "",
 		`secrets = (not listed: 3)`:                       "",
+		`[gone.pin] = "§"`:                                `[gone.pin] = (hidden)`,
+		`in = {"[gone.pin]":"§"}`:                         `in = {"[gone.pin]":(hidden)}`,
 		`pin = "§"`:                                       `pin = (hidden)`,
 		`cards[0].pin = "§"`:                              `cards[0].pin = (hidden)`,
 		`cards[0].name = "a"`:                             "",

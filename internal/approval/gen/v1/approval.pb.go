@@ -225,7 +225,8 @@ type Question struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Key       string                 `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
 	Principal string                 `protobuf:"bytes,2,opt,name=principal,proto3" json:"principal,omitempty"`
-	// Both without the values of fields with debug_redact.
+	// Both lack the values of the fields that had debug_redact when they were written. Others can have got it since, so only the API for
+	// approvals shows them.
 	Request string     `protobuf:"bytes,3,opt,name=request,proto3" json:"request,omitempty"`
 	Effect  *v1.Effect `protobuf:"bytes,4,opt,name=effect,proto3" json:"effect,omitempty"`
 	// An encrypted Call. It is removed with the decision.
@@ -233,9 +234,11 @@ type Question struct {
 	// The actors in the effect that have a state. The question is erased when one of them has none any more.
 	Subjects []*Subject `protobuf:"bytes,6,rep,name=subjects,proto3" json:"subjects,omitempty"`
 	// What the operator has written.
-	Reason        string `protobuf:"bytes,7,opt,name=reason,proto3" json:"reason,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Reason string `protobuf:"bytes,7,opt,name=reason,proto3" json:"reason,omitempty"`
+	// Identifies the fields whose values were kept out of the arguments of the effect's statements.
+	HiddenFieldsHash []byte `protobuf:"bytes,8,opt,name=hidden_fields_hash,json=hiddenFieldsHash,proto3" json:"hidden_fields_hash,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *Question) Reset() {
@@ -315,6 +318,13 @@ func (x *Question) GetReason() string {
 		return x.Reason
 	}
 	return ""
+}
+
+func (x *Question) GetHiddenFieldsHash() []byte {
+	if x != nil {
+		return x.HiddenFieldsHash
+	}
+	return nil
 }
 
 type Subject struct {
@@ -443,15 +453,16 @@ const file_cajun_approval_v1_approval_proto_rawDesc = "" +
 	"\bquestion\x18\x06 \x01(\v2\x1b.cajun.approval.v1.QuestionR\bquestion\"V\n" +
 	"\bDecision\x12\x1a\n" +
 	"\boperator\x18\x01 \x01(\tR\boperator\x12.\n" +
-	"\x04time\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\"\xe9\x01\n" +
+	"\x04time\x18\x02 \x01(\v2\x1a.google.protobuf.TimestampR\x04time\"\xa1\x02\n" +
 	"\bQuestion\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1c\n" +
-	"\tprincipal\x18\x02 \x01(\tR\tprincipal\x12\x18\n" +
-	"\arequest\x18\x03 \x01(\tR\arequest\x12/\n" +
-	"\x06effect\x18\x04 \x01(\v2\x17.cajun.effect.v1.EffectR\x06effect\x12\x12\n" +
+	"\tprincipal\x18\x02 \x01(\tR\tprincipal\x12\x1d\n" +
+	"\arequest\x18\x03 \x01(\tB\x03\x80\x01\x01R\arequest\x124\n" +
+	"\x06effect\x18\x04 \x01(\v2\x17.cajun.effect.v1.EffectB\x03\x80\x01\x01R\x06effect\x12\x12\n" +
 	"\x04call\x18\x05 \x01(\fR\x04call\x126\n" +
 	"\bsubjects\x18\x06 \x03(\v2\x1a.cajun.approval.v1.SubjectR\bsubjects\x12\x16\n" +
-	"\x06reason\x18\a \x01(\tR\x06reason\"/\n" +
+	"\x06reason\x18\a \x01(\tR\x06reason\x12,\n" +
+	"\x12hidden_fields_hash\x18\b \x01(\fR\x10hiddenFieldsHash\"/\n" +
 	"\aSubject\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x10\n" +
 	"\x03key\x18\x02 \x01(\tR\x03key\"\xb0\x01\n" +
