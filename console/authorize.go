@@ -24,7 +24,8 @@ type Operator struct {
 	// Bulk allows the operator to export, together with Data. With Changes, too, the operator can import, repair, release held work, erase
 	// values from audit logs, and drop actor types. Only your own Authorizer can grant this permission.
 	Bulk bool
-	// Hidden extends Bulk to the fields with debug_redact. Only your own Authorizer can grant this permission.
+	// Hidden extends Bulk to the fields with debug_redact. With Data, it shows the results of the steps of open workflows, which can be
+	// values of such fields. Only your own Authorizer can grant this permission.
 	Hidden bool
 }
 

@@ -7,11 +7,10 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/processview"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
@@ -21,7 +20,11 @@ import (
 // guard is the interceptor of the API. Each change leaves a line in the log, and an event.
 func (s *server) guard(next connect.ServerFunc) connect.ServerFunc {
 	return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
-		return s.serve(ctx, next, spec, stream)
+		err := s.serve(ctx, next, spec, stream)
+		if a := admissionFrom(ctx); err != nil && a.err == nil && !a.operator.Data {
+			return errorWithoutData(spec, err)
+		}
+		return err
 	}
 }
 
@@ -38,6 +41,9 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 		return s.serveBulk(ctx, next, spec, stream)
 	}
 
+	if a.operator.Hidden {
+		ctx = processview.WithHidden(ctx)
+	}
 	changes := spec.IdempotencyLevel != connect.IdempotencyNoSideEffects
 	g := &guarded{ServerStream: stream, operator: a.operator, renamed: s.node.Runtime().Renamed}
 	if !changes {
@@ -140,30 +146,9 @@ func (g *guarded) Send(msg any) error {
 	if m, ok := msg.(proto.Message); ok {
 		m = g.renamed(g.request, m)
 		if !g.operator.Data {
-			m = proto.Clone(m) // others can use the message at the same time
-			redact(m.ProtoReflect())
+			m = replyWithoutData(m)
 		}
 		msg = m
 	}
 	return g.ServerStream.Send(msg)
-}
-
-// redact clears all fields with the option debug_redact. It reports whether any was set.
-func redact(m protoreflect.Message) (found bool) {
-	m.Range(func(f protoreflect.FieldDescriptor, v protoreflect.Value) bool {
-		switch {
-		case column.IsHidden(f):
-			m.Clear(f)
-			found = true
-		case f.IsMap() || f.Message() == nil: // no map of the API contains messages
-		case f.IsList():
-			for i := range v.List().Len() {
-				found = redact(v.List().Get(i).Message()) || found
-			}
-		default:
-			found = redact(v.Message()) || found
-		}
-		return true
-	})
-	return found
 }

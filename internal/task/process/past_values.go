@@ -1,7 +1,6 @@
 package process
 
 import (
-	"bytes"
 	"slices"
 
 	"google.golang.org/protobuf/encoding/protojson"
@@ -15,8 +14,8 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 )
 
-// This file keeps the request and the results of an ended process with a version for operators. Only what they may see is stored, so no
-// field with debug_redact outlives its process.
+// This file keeps the request of an ended process with a version for operators, and the replies of its children. No field with
+// debug_redact outlives its process. Any other result can be the value of such a field, so only its size is kept.
 
 const (
 	// maxPastBytes bounds the values in one record, because a load of the actor returns up to journal.FirstRows records.
@@ -92,21 +91,22 @@ func (v *pastValues) request(stored []byte) *statev1.PastValue {
 }
 
 func (v *pastValues) result(s *statev1.Step) *statev1.PastValue {
+	if _, isApart := collection.ValueIn(s.GetValue()); !isApart && s.GetKind() != statev1.Step_KIND_CALL {
+		return &statev1.PastValue{Size: uint32(len(s.GetValue()))}
+	}
 	value := v.admit(s.GetValue())
 	if value.GetIsCut() {
 		return value
 	}
 
-	var text []byte
-	if s.GetKind() == statev1.Step_KIND_CALL {
-		text = replyJSON(s)
-	} else {
-		text = processview.SafeJSON(s.GetValue(), v.method.hiddenNames())
+	// A reader decodes the text to hide the fields that get debug_redact later, so a part of it would be useless.
+	text := processview.Compact(replyJSON(s))
+	if len(text) > min(v.room, processview.MaxValueText) {
+		value.IsCut = true
+		return value
 	}
-	text = processview.Compact(text)
-	n := min(len(text), v.room, processview.MaxValueText)
-	value.Data, value.IsCut = bytes.Clone(text[:n]), n < len(text)
-	v.room -= n
+	value.Data = text
+	v.room -= len(text)
 	return value
 }
 
@@ -135,10 +135,4 @@ func withoutSecrets(t protoreflect.MessageType, encoded []byte) (proto.Message, 
 	}
 	column.Hide(m, protoregistry.GlobalTypes)
 	return m.Interface(), nil
-}
-
-// hiddenNames returns the names that the JSON of a result must not have.
-func (m *Method) hiddenNames() map[string]bool {
-	m.findHidden.Do(func() { m.hidden = processview.HiddenNames(protoregistry.GlobalFiles) })
-	return m.hidden
 }

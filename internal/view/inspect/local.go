@@ -174,7 +174,9 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 	case *adminv1.ReadProcesses:
 		return l.readProcesses(ctx, r)
 	case *adminv1.GetProcessRequest:
-		return l.getProcess(ctx, r)
+		return l.getProcess(ctx, r, false)
+	case *adminv1.GetProcessWithResults:
+		return l.getProcess(ctx, r.GetRequest(), true)
 	case *adminv1.PlanRewindRequest:
 		return l.planRewind(ctx, r)
 	case *adminv1.ListQueuesRequest:

@@ -13,22 +13,19 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-func TestSafeJSON(t *testing.T) {
-	for stored, want := range map[string]string{
-		`{"a":[{"door_code":1,"doorCode":2,"DoorCode":3,"n":12345678901234567890}]}`: `{"a":[{"n":12345678901234567890}]}`,
-		`{"type_url":"t","value":"c2VjcmV0"}`:                                        `{"type_url":"t"}`,
-		`{"[a.v1.pin]":1,"value":"<"}`:                                               `{"value":"<"}`,
-		"\n\n1234567890":                                                             "", // a message with a string in field 1
-		"\" " + strings.Repeat("x", 31) + "\"":                                       "", // and one in field 4
-		`"c2VjcmV0IQ=="`:                                                             "", // bytes
-		`{"raw":["CgNwaW4=","lamp"]}`:                                                `{"raw":["(hidden)","lamp"]}`,
-		`"a text"`:                                                                   `"a text"`,
-		"\x00\x01s\x02ab":                                                            "", // the exact form
-	} {
-		if got := shownValue(processview.SafeJSON([]byte(stored), map[string]bool{"doorcode": true}), 0).GetJson(); got != want {
-			t.Errorf("%q is shown as %q, want %q", stored, got, want)
+// TestResultsOfOtherVersionsAreWithheld has the reply of an owner that shows the results of all steps.
+func TestResultsOfOtherVersionsAreWithheld(t *testing.T) {
+	for number := range adminv1.ProcessStep_Type_name {
+		s := &adminv1.ProcessStep{Type: adminv1.ProcessStep_Type(number), Result: &adminv1.ProcessValue{Json: "4711", Size: 4}}
+		withholdResults([]*adminv1.ProcessStep{s})
+		isShown := s.GetType() == adminv1.ProcessStep_TYPE_CALL || s.GetType() == adminv1.ProcessStep_TYPE_MARK
+		if (s.GetResult().GetJson() != "") != isShown || s.GetResult().GetSize() != 4 {
+			t.Errorf("the step is %v", s)
 		}
 	}
+}
+
+func TestLongValueIsCut(t *testing.T) {
 	if v := shownValue([]byte(`"`+strings.Repeat("ä", processview.MaxValueText)+`"`), 0); !v.GetIsCut() || len(v.GetJson()) != processview.MaxValueText-1 {
 		t.Errorf("a long value has %d bytes", len(v.GetJson()))
 	}

@@ -8,6 +8,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/processview"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/state"
@@ -24,11 +25,25 @@ func (c Processes) GetProcess(ctx context.Context, r *adminv1.GetProcessRequest)
 		return nil, unknownProcess(r.GetNumber()).Err()
 	}
 	reply := new(adminv1.GetProcessResponse)
-	if fail := c.askOwner(ctx, r.GetKind(), r.GetKey(), r, reply); fail != nil {
+	if fail := c.askForProcess(ctx, r, reply); fail != nil {
 		return nil, fail.Err()
+	}
+	if !processview.SeesHidden(ctx) || reply.GetProcess().GetEnded() != nil {
+		withholdResults(reply.GetProcess().GetSteps()) // an owner of another version may have sent them
 	}
 	reply.Process.Kind, reply.Process.Key = r.GetKind(), r.GetKey()
 	return reply, nil
+}
+
+// askForProcess asks the owner of the actor for as much as the operator may see.
+func (c Processes) askForProcess(ctx context.Context, r *adminv1.GetProcessRequest, reply *adminv1.GetProcessResponse) *rpc.Failure {
+	if processview.SeesHidden(ctx) {
+		fail := c.askOwner(ctx, r.GetKind(), r.GetKey(), &adminv1.GetProcessWithResults{Request: r}, reply)
+		if fail == nil || fail.Code != connect.CodeUnimplemented { // an owner of another version may not know this request
+			return fail
+		}
+	}
+	return c.askOwner(ctx, r.GetKind(), r.GetKey(), r, reply)
 }
 
 func unknownProcess(number uint64) *rpc.Failure {
@@ -36,7 +51,7 @@ func unknownProcess(number uint64) *rpc.Failure {
 }
 
 // getProcess returns a process of an actor whose shard this node serves.
-func (l *Local) getProcess(ctx context.Context, r *adminv1.GetProcessRequest) (*adminv1.GetProcessResponse, *rpc.Failure) {
+func (l *Local) getProcess(ctx context.Context, r *adminv1.GetProcessRequest, seesHidden bool) (*adminv1.GetProcessResponse, *rpc.Failure) {
 	a, fail := l.readWork(ctx, r.GetKind(), r.GetKey())
 	if fail != nil {
 		return nil, fail
@@ -65,7 +80,7 @@ func (l *Local) getProcess(ctx context.Context, r *adminv1.GetProcessRequest) (*
 	if more := len(p.Steps) - maxTimelineSteps; more > 0 {
 		p.Steps, p.OmittedSteps = p.Steps[more:], uint32(more)
 	}
-	values := &processValues{Local: l}
+	values := &processValues{Local: l, seesHidden: seesHidden}
 	for _, s := range p.GetSteps() {
 		s.Result = values.result(ctx, steps.byName[s.GetName()])
 	}

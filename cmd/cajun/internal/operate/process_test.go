@@ -100,7 +100,8 @@ func startProcesses(t *testing.T, keys ...string) processCluster {
 	c := cajuntest.Start(t, 1, actors.WithState(store), actors.WithProcessReplay(false), new(homeadmin.Program).Host(),
 		auditv1cajun.HostAccount(func(*actors.Self, *auditv1.AccountState) (account, error) { return account{}, nil }, sagas{}))
 	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
-		return console.Operator{Name: "olga", Data: strings.Contains(r.Header.Get("Authorization"), "data")}, nil
+		token := r.Header.Get("Authorization")
+		return console.Operator{Name: "olga", Data: strings.Contains(token, "data"), Hidden: strings.Contains(token, "hidden")}, nil
 	})))
 	t.Setenv("CAJUN_ADDR", address)
 	t.Setenv("CAJUN_TOKEN", "data")
@@ -194,8 +195,9 @@ func TestListSkipsUnreadableActor(t *testing.T) {
 func TestTimeline(t *testing.T) {
 	c := startProcesses(t, append(slices.Repeat([]string{"dead-1"}, 70), "results-1", "long-1")...)
 	c.want(0, "processes show Account/results-1 Work", `Request: {"set":{"owner":"Bob"}}`, `message step .*result: \(\d+ bytes, not shown\)`,
-		`list step .*result: \[{"owner":"Ada"}\]`, `text step .*"<b>`, "!\u009b", "!1234567890", `race first .*branch 1 was first`,
+		`list step .*result: \(\d+ bytes, not shown\)`, "!Ada", "!<b>", "!1234567890", `race first .*branch 1 was first`,
 		`\n \[0\] slow sleep \S+ \S+ not needed\n \[1\] fast sleep \S+ 1m\S* done`, "rest sleep .*ends at the latest in 4d")
+	c.want(0, "processes show Account/results-1 Work --token data,hidden", `list step .*result: \[{.*"owner":"Ada"`, `text step .*2J`, "!\u009b")
 	c.want(0, "processes show Account/results-1 Work -o json", "!1234567890", `"status": "STATUS_NOT_NEEDED"`)
 	c.want(0, "processes Account/results-1", `slow \S+ ago not needed`, "!timed out", "!Ada")
 	c.want(0, "processes show Account/long-1 Work", `\(131 earlier steps\).*\nis new: 131 `)

@@ -24,9 +24,10 @@ func newTimeline(g *globals) *cobra.Command {
 		Long: `Show the latest steps of a workflow (process) with their times, attempts, branches, child workflows
 and results. With METHOD, show that method's first open workflow, or else its latest one.
 
-Fields with debug_redact are omitted. Values that might contain such fields show only their size.
-A workflow that has ended has only the codes of its errors. It keeps its request and its latest
-results only if it has a version.`,
+The request and the replies of child workflows omit fields with debug_redact. Other results might
+be values of such fields, so they show only their size, unless you have the permission Hidden.
+A workflow that has ended has only the codes of its errors and the sizes of such results. It keeps
+its request and the latest replies only if it has a version.`,
 		Example:           "  cajun processes show Order/17 Fulfil",
 		Args:              actorAndPart(oneProcess),
 		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),

@@ -81,7 +81,7 @@ func TestVersionsMoveAndRewind(t *testing.T) {
 	c.want(0, "processes Order --status stopped --token none", `stopped: \(hidden\)`)
 	c.want(0, "processes cancel Order/early Fulfil --yes")
 	c.Advance(100 * time.Hour)
-	c.want(0, "processes show Order/late Fulfil", "Version: 1", "Status: ended", `Request: {"set":{"owner":"Ada"}}`, "charge step .*result: 4200")
+	c.want(0, "processes show Order/late Fulfil", "Version: 1", "Status: ended", `Request: {"set":{"owner":"Ada"}}`, `charge step .*result: \(4 bytes, not shown\)`, "!4200")
 	c.want(4, "processes show Order/late Fulfil --token changes", "!Ada")
 }
 

@@ -102,6 +102,9 @@ func (c clock) slowSteps(steps []*adminv1.SlowStep) (all []finding) {
 	for _, s := range steps {
 		f := about("slow_step", s.GetKind(), s.GetKey(), s.GetMethod())
 		f.Node, f.Since, f.Why = s.GetNode(), c.moment(s.GetSince()), fmt.Sprintf("the step %q runs", s.GetStep())
+		if s.GetStep() == "" { // its name needs the permission Data
+			f.Why = "a step runs"
+		}
 		f.alike = "step " + s.GetKind() + " " + s.GetMethod() + " " + errorsort.Of(s.GetStep(), s.GetKey())
 		all = append(all, f)
 	}

@@ -2948,7 +2948,8 @@ func (x *RelatedProcess) GetStep() string {
 // ProcessValue is a request or the result of a step.
 type ProcessValue struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// JSON without the fields with debug_redact. It is empty if the value cannot be shown, because it is unknown which parts have that option.
+	// A request or the reply of a child, as JSON without the fields with debug_redact. Any other result can be the value of such a field,
+	// so only operators with the permission Hidden get it, and only until the process ends. It is empty if the value is not shown.
 	Json string `protobuf:"bytes,1,opt,name=json,proto3" json:"json,omitempty"`
 	// json has only the first 2,000 bytes at most, or none if the value is stored in pieces, or too large for the record of an ended process.
 	IsCut bool `protobuf:"varint,2,opt,name=is_cut,json=isCut,proto3" json:"is_cut,omitempty"`
@@ -7650,7 +7651,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06leader\x18\b \x01(\bR\x06leader\x12\x16\n" +
 	"\x06reason\x18\t \x01(\tR\x06reason\x12,\n" +
 	"\x04load\x18\n" +
-	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\x82\x04\n" +
+	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\x87\x04\n" +
 	"\bNodeLoad\x124\n" +
 	"\astarted\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x16\n" +
@@ -7668,9 +7669,9 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	" \x01(\rR\n" +
 	"goroutines\x12*\n" +
 	"\x05lanes\x18\v \x03(\v2\x14.cajun.admin.v1.LaneR\x05lanes\x12=\n" +
-	"\rbusiest_homes\x18\f \x03(\v2\x18.cajun.admin.v1.BusyHomeR\fbusiestHomes\x12\x1d\n" +
+	"\rbusiest_homes\x18\f \x03(\v2\x18.cajun.admin.v1.BusyHomeR\fbusiestHomes\x12\"\n" +
 	"\n" +
-	"full_store\x18\r \x01(\tR\tfullStore\"e\n" +
+	"full_store\x18\r \x01(\tB\x03\x80\x01\x01R\tfullStore\"e\n" +
 	"\bBusyHome\x12\x16\n" +
 	"\x06option\x18\x01 \x01(\tR\x06option\x12\x17\n" +
 	"\x04home\x18\x02 \x01(\tB\x03\x80\x01\x01R\x04home\x12(\n" +
@@ -7717,13 +7718,13 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x04busy\x18\x04 \x01(\bR\x04busy\x12\x1b\n" +
 	"\tpage_size\x18\x05 \x01(\rR\bpageSize\x12\"\n" +
 	"\n" +
-	"page_token\x18\x06 \x01(\tB\x03\x80\x01\x01R\tpageToken\"\xdf\x01\n" +
+	"page_token\x18\x06 \x01(\tB\x03\x80\x01\x01R\tpageToken\"\xe4\x01\n" +
 	"\x12ListActorsResponse\x12-\n" +
 	"\x06actors\x18\x01 \x03(\v2\x15.cajun.admin.v1.ActorR\x06actors\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\x12\x18\n" +
-	"\amissing\x18\x03 \x03(\tR\amissing\x12\x1d\n" +
+	"\amissing\x18\x03 \x03(\tR\amissing\x12\"\n" +
 	"\n" +
-	"not_stored\x18\x04 \x01(\tR\tnotStored\x124\n" +
+	"not_stored\x18\x04 \x01(\tB\x03\x80\x01\x01R\tnotStored\x124\n" +
 	"\bleft_out\x18\x05 \x03(\v2\x19.cajun.admin.v1.ActorWaitR\aleftOut\"\xf0\x05\n" +
 	"\x05Actor\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
@@ -7922,7 +7923,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\tTYPE_MARK\x10\x06\x12\f\n" +
 	"\bTYPE_ALL\x10\a\x12\r\n" +
 	"\tTYPE_CALL\x10\bB\x12\n" +
-	"\x10_deciding_branch\"\xc0\x02\n" +
+	"\x10_deciding_branch\"\xc5\x02\n" +
 	"\rStoredMessage\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -7930,10 +7931,10 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\battempts\x18\x04 \x01(\rR\battempts\x12\x19\n" +
 	"\x05error\x18\x05 \x01(\tB\x03\x80\x01\x01R\x05error\x12=\n" +
 	"\fnext_attempt\x18\x06 \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x120\n" +
-	"\x05added\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\x05added\x12\x1c\n" +
-	"\treceivers\x18\x14 \x01(\tR\treceivers\x12\x16\n" +
+	"\x05added\x18\a \x01(\v2\x1a.google.protobuf.TimestampR\x05added\x12!\n" +
+	"\treceivers\x18\x14 \x01(\tB\x03\x80\x01\x01R\treceivers\x12\x16\n" +
 	"\x06passed\x18\x15 \x01(\x04R\x06passed\x12\x0e\n" +
-	"\x02id\x18\x16 \x01(\x04R\x02id\"\x98\x02\n" +
+	"\x02id\x18\x16 \x01(\x04R\x02id\"\x9d\x02\n" +
 	"\n" +
 	"RecentCall\x12\x16\n" +
 	"\x06method\x18\x01 \x01(\tR\x06method\x120\n" +
@@ -7942,8 +7943,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x04took\x18\x04 \x01(\v2\x19.google.protobuf.DurationR\x04took\x12\x12\n" +
 	"\x04code\x18\x05 \x01(\tR\x04code\x12\x19\n" +
 	"\x05error\x18\x06 \x01(\tB\x03\x80\x01\x01R\x05error\x12\x16\n" +
-	"\x06caller\x18\a \x01(\tR\x06caller\x12\x17\n" +
-	"\acall_id\x18\b \x01(\tR\x06callId\"\xfc\x01\n" +
+	"\x06caller\x18\a \x01(\tR\x06caller\x12\x1c\n" +
+	"\acall_id\x18\b \x01(\tB\x03\x80\x01\x01R\x06callId\"\xfc\x01\n" +
 	"\x05Timer\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x17\n" +
@@ -8018,12 +8019,12 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\areplies\x18\t \x01(\x04R\areplies\x12\x12\n" +
 	"\x04part\x18\n" +
 	" \x01(\tR\x04part\x12\x12\n" +
-	"\x04data\x18\v \x01(\tR\x04data\"\xa7\x01\n" +
+	"\x04data\x18\v \x01(\tR\x04data\"\xac\x01\n" +
 	"\bSlowStep\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
-	"\x06method\x18\x03 \x01(\tR\x06method\x12\x12\n" +
-	"\x04step\x18\x04 \x01(\tR\x04step\x120\n" +
+	"\x06method\x18\x03 \x01(\tR\x06method\x12\x17\n" +
+	"\x04step\x18\x04 \x01(\tB\x03\x80\x01\x01R\x04step\x120\n" +
 	"\x05since\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x12\n" +
 	"\x04node\x18\x06 \x01(\tR\x04node\"\xe0\x02\n" +
 	"\x0fFailingMessages\x12\x12\n" +

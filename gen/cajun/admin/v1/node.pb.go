@@ -70,7 +70,7 @@ func (x ReadHome_Purpose) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadHome_Purpose.Descriptor instead.
 func (ReadHome_Purpose) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{13, 0}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{14, 0}
 }
 
 type ProcessPosition_Part int32
@@ -125,7 +125,7 @@ func (x ProcessPosition_Part) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ProcessPosition_Part.Descriptor instead.
 func (ProcessPosition_Part) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{19, 0}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{20, 0}
 }
 
 // NodeEvents asks a node for its events.
@@ -264,6 +264,52 @@ func (x *NodeEventsReply) GetChanges() []*Event {
 	return nil
 }
 
+// GetProcessWithResults asks the owner of an actor for a process with the results of its steps, which can be hidden values. It is no
+// field of the request, because a node passes on the fields of an operator's request that it does not know.
+type GetProcessWithResults struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Request       *GetProcessRequest     `protobuf:"bytes,1,opt,name=request,proto3" json:"request,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *GetProcessWithResults) Reset() {
+	*x = GetProcessWithResults{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *GetProcessWithResults) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*GetProcessWithResults) ProtoMessage() {}
+
+func (x *GetProcessWithResults) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use GetProcessWithResults.ProtoReflect.Descriptor instead.
+func (*GetProcessWithResults) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *GetProcessWithResults) GetRequest() *GetProcessRequest {
+	if x != nil {
+		return x.Request
+	}
+	return nil
+}
+
 // TakeTraffic asks a node for the calls of its shards with homes since the last such question. Only the leader asks.
 type TakeTraffic struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
@@ -273,7 +319,7 @@ type TakeTraffic struct {
 
 func (x *TakeTraffic) Reset() {
 	*x = TakeTraffic{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -285,7 +331,7 @@ func (x *TakeTraffic) String() string {
 func (*TakeTraffic) ProtoMessage() {}
 
 func (x *TakeTraffic) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -298,7 +344,7 @@ func (x *TakeTraffic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TakeTraffic.ProtoReflect.Descriptor instead.
 func (*TakeTraffic) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{2}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{3}
 }
 
 type TakeTrafficReply struct {
@@ -312,7 +358,7 @@ type TakeTrafficReply struct {
 
 func (x *TakeTrafficReply) Reset() {
 	*x = TakeTrafficReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -324,7 +370,7 @@ func (x *TakeTrafficReply) String() string {
 func (*TakeTrafficReply) ProtoMessage() {}
 
 func (x *TakeTrafficReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -337,7 +383,7 @@ func (x *TakeTrafficReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TakeTrafficReply.ProtoReflect.Descriptor instead.
 func (*TakeTrafficReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{3}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *TakeTrafficReply) GetKinds() []*KindTraffic {
@@ -367,7 +413,7 @@ type KindTraffic struct {
 
 func (x *KindTraffic) Reset() {
 	*x = KindTraffic{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -379,7 +425,7 @@ func (x *KindTraffic) String() string {
 func (*KindTraffic) ProtoMessage() {}
 
 func (x *KindTraffic) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -392,7 +438,7 @@ func (x *KindTraffic) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindTraffic.ProtoReflect.Descriptor instead.
 func (*KindTraffic) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{4}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *KindTraffic) GetKind() string {
@@ -434,7 +480,7 @@ type FindActors struct {
 
 func (x *FindActors) Reset() {
 	*x = FindActors{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -446,7 +492,7 @@ func (x *FindActors) String() string {
 func (*FindActors) ProtoMessage() {}
 
 func (x *FindActors) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -459,7 +505,7 @@ func (x *FindActors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FindActors.ProtoReflect.Descriptor instead.
 func (*FindActors) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{5}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *FindActors) GetKind() string {
@@ -530,7 +576,7 @@ type FindActorsReply struct {
 
 func (x *FindActorsReply) Reset() {
 	*x = FindActorsReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -542,7 +588,7 @@ func (x *FindActorsReply) String() string {
 func (*FindActorsReply) ProtoMessage() {}
 
 func (x *FindActorsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -555,7 +601,7 @@ func (x *FindActorsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FindActorsReply.ProtoReflect.Descriptor instead.
 func (*FindActorsReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{6}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *FindActorsReply) GetFound() []*FoundActor {
@@ -583,7 +629,7 @@ type IndexProgress struct {
 
 func (x *IndexProgress) Reset() {
 	*x = IndexProgress{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -595,7 +641,7 @@ func (x *IndexProgress) String() string {
 func (*IndexProgress) ProtoMessage() {}
 
 func (x *IndexProgress) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -608,7 +654,7 @@ func (x *IndexProgress) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use IndexProgress.ProtoReflect.Descriptor instead.
 func (*IndexProgress) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{7}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *IndexProgress) GetDone() uint32 {
@@ -638,7 +684,7 @@ type FoundActor struct {
 
 func (x *FoundActor) Reset() {
 	*x = FoundActor{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -650,7 +696,7 @@ func (x *FoundActor) String() string {
 func (*FoundActor) ProtoMessage() {}
 
 func (x *FoundActor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -663,7 +709,7 @@ func (x *FoundActor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FoundActor.ProtoReflect.Descriptor instead.
 func (*FoundActor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{8}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *FoundActor) GetValue() []byte {
@@ -704,7 +750,7 @@ type CountActors struct {
 
 func (x *CountActors) Reset() {
 	*x = CountActors{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -716,7 +762,7 @@ func (x *CountActors) String() string {
 func (*CountActors) ProtoMessage() {}
 
 func (x *CountActors) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -729,7 +775,7 @@ func (x *CountActors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountActors.ProtoReflect.Descriptor instead.
 func (*CountActors) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{9}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *CountActors) GetRange() *FindActors {
@@ -749,7 +795,7 @@ type CountActorsReply struct {
 
 func (x *CountActorsReply) Reset() {
 	*x = CountActorsReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -761,7 +807,7 @@ func (x *CountActorsReply) String() string {
 func (*CountActorsReply) ProtoMessage() {}
 
 func (x *CountActorsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -774,7 +820,7 @@ func (x *CountActorsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CountActorsReply.ProtoReflect.Descriptor instead.
 func (*CountActorsReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{10}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *CountActorsReply) GetCount() uint64 {
@@ -806,7 +852,7 @@ type ReadActors struct {
 
 func (x *ReadActors) Reset() {
 	*x = ReadActors{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -818,7 +864,7 @@ func (x *ReadActors) String() string {
 func (*ReadActors) ProtoMessage() {}
 
 func (x *ReadActors) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -831,7 +877,7 @@ func (x *ReadActors) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadActors.ProtoReflect.Descriptor instead.
 func (*ReadActors) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{11}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ReadActors) GetCursor() string {
@@ -867,7 +913,7 @@ type ReadActorsReply struct {
 
 func (x *ReadActorsReply) Reset() {
 	*x = ReadActorsReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -879,7 +925,7 @@ func (x *ReadActorsReply) String() string {
 func (*ReadActorsReply) ProtoMessage() {}
 
 func (x *ReadActorsReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -892,7 +938,7 @@ func (x *ReadActorsReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadActorsReply.ProtoReflect.Descriptor instead.
 func (*ReadActorsReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{12}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ReadActorsReply) GetFound() []*FoundActor {
@@ -930,7 +976,7 @@ type ReadHome struct {
 
 func (x *ReadHome) Reset() {
 	*x = ReadHome{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -942,7 +988,7 @@ func (x *ReadHome) String() string {
 func (*ReadHome) ProtoMessage() {}
 
 func (x *ReadHome) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -955,7 +1001,7 @@ func (x *ReadHome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadHome.ProtoReflect.Descriptor instead.
 func (*ReadHome) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{13}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ReadHome) GetName() string {
@@ -1009,7 +1055,7 @@ type ReadHomeReply struct {
 
 func (x *ReadHomeReply) Reset() {
 	*x = ReadHomeReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1021,7 +1067,7 @@ func (x *ReadHomeReply) String() string {
 func (*ReadHomeReply) ProtoMessage() {}
 
 func (x *ReadHomeReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1034,7 +1080,7 @@ func (x *ReadHomeReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadHomeReply.ProtoReflect.Descriptor instead.
 func (*ReadHomeReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{14}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ReadHomeReply) GetCounts() *HomeKind {
@@ -1118,7 +1164,7 @@ type HomePosition struct {
 
 func (x *HomePosition) Reset() {
 	*x = HomePosition{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1130,7 +1176,7 @@ func (x *HomePosition) String() string {
 func (*HomePosition) ProtoMessage() {}
 
 func (x *HomePosition) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1143,7 +1189,7 @@ func (x *HomePosition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomePosition.ProtoReflect.Descriptor instead.
 func (*HomePosition) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{15}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *HomePosition) GetKind() string {
@@ -1206,7 +1252,7 @@ type HomeToken struct {
 
 func (x *HomeToken) Reset() {
 	*x = HomeToken{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1218,7 +1264,7 @@ func (x *HomeToken) String() string {
 func (*HomeToken) ProtoMessage() {}
 
 func (x *HomeToken) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1231,7 +1277,7 @@ func (x *HomeToken) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HomeToken.ProtoReflect.Descriptor instead.
 func (*HomeToken) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{16}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *HomeToken) GetPosition() *HomePosition {
@@ -1324,7 +1370,7 @@ type ReadProcesses struct {
 
 func (x *ReadProcesses) Reset() {
 	*x = ReadProcesses{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1336,7 +1382,7 @@ func (x *ReadProcesses) String() string {
 func (*ReadProcesses) ProtoMessage() {}
 
 func (x *ReadProcesses) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1349,7 +1395,7 @@ func (x *ReadProcesses) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadProcesses.ProtoReflect.Descriptor instead.
 func (*ReadProcesses) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{17}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ReadProcesses) GetKind() string {
@@ -1391,7 +1437,7 @@ type ReadProcessesReply struct {
 
 func (x *ReadProcessesReply) Reset() {
 	*x = ReadProcessesReply{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1403,7 +1449,7 @@ func (x *ReadProcessesReply) String() string {
 func (*ReadProcessesReply) ProtoMessage() {}
 
 func (x *ReadProcessesReply) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1416,7 +1462,7 @@ func (x *ReadProcessesReply) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadProcessesReply.ProtoReflect.Descriptor instead.
 func (*ReadProcessesReply) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{18}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ReadProcessesReply) GetProcesses() []*Process {
@@ -1446,7 +1492,7 @@ type ProcessPosition struct {
 
 func (x *ProcessPosition) Reset() {
 	*x = ProcessPosition{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1458,7 +1504,7 @@ func (x *ProcessPosition) String() string {
 func (*ProcessPosition) ProtoMessage() {}
 
 func (x *ProcessPosition) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1471,7 +1517,7 @@ func (x *ProcessPosition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessPosition.ProtoReflect.Descriptor instead.
 func (*ProcessPosition) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{19}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ProcessPosition) GetKey() string {
@@ -1499,7 +1545,7 @@ var File_cajun_admin_v1_node_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\n" +
-	"\x19cajun/admin/v1/node.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/admin.proto\x1a\x19cajun/admin/v1/home.proto\"j\n" +
+	"\x19cajun/admin/v1/node.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/admin.proto\x1a\x19cajun/admin/v1/home.proto\x1a\x1ccajun/admin/v1/process.proto\"j\n" +
 	"\n" +
 	"NodeEvents\x12\x14\n" +
 	"\x05after\x18\x01 \x01(\x04R\x05after\x12\x14\n" +
@@ -1509,7 +1555,9 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\x06events\x18\x01 \x03(\v2\x15.cajun.admin.v1.EventR\x06events\x12\x12\n" +
 	"\x04last\x18\x02 \x01(\x04R\x04last\x12\x18\n" +
 	"\asession\x18\x03 \x01(\tR\asession\x12/\n" +
-	"\achanges\x18\x04 \x03(\v2\x15.cajun.admin.v1.EventR\achanges\"\r\n" +
+	"\achanges\x18\x04 \x03(\v2\x15.cajun.admin.v1.EventR\achanges\"T\n" +
+	"\x15GetProcessWithResults\x12;\n" +
+	"\arequest\x18\x01 \x01(\v2!.cajun.admin.v1.GetProcessRequestR\arequest\"\r\n" +
 	"\vTakeTraffic\"^\n" +
 	"\x10TakeTrafficReply\x121\n" +
 	"\x05kinds\x18\x01 \x03(\v2\x1b.cajun.admin.v1.KindTrafficR\x05kinds\x12\x17\n" +
@@ -1630,61 +1678,64 @@ func file_cajun_admin_v1_node_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_node_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 20)
+var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
 var file_cajun_admin_v1_node_proto_goTypes = []any{
-	(ReadHome_Purpose)(0),      // 0: cajun.admin.v1.ReadHome.Purpose
-	(ProcessPosition_Part)(0),  // 1: cajun.admin.v1.ProcessPosition.Part
-	(*NodeEvents)(nil),         // 2: cajun.admin.v1.NodeEvents
-	(*NodeEventsReply)(nil),    // 3: cajun.admin.v1.NodeEventsReply
-	(*TakeTraffic)(nil),        // 4: cajun.admin.v1.TakeTraffic
-	(*TakeTrafficReply)(nil),   // 5: cajun.admin.v1.TakeTrafficReply
-	(*KindTraffic)(nil),        // 6: cajun.admin.v1.KindTraffic
-	(*FindActors)(nil),         // 7: cajun.admin.v1.FindActors
-	(*FindActorsReply)(nil),    // 8: cajun.admin.v1.FindActorsReply
-	(*IndexProgress)(nil),      // 9: cajun.admin.v1.IndexProgress
-	(*FoundActor)(nil),         // 10: cajun.admin.v1.FoundActor
-	(*CountActors)(nil),        // 11: cajun.admin.v1.CountActors
-	(*CountActorsReply)(nil),   // 12: cajun.admin.v1.CountActorsReply
-	(*ReadActors)(nil),         // 13: cajun.admin.v1.ReadActors
-	(*ReadActorsReply)(nil),    // 14: cajun.admin.v1.ReadActorsReply
-	(*ReadHome)(nil),           // 15: cajun.admin.v1.ReadHome
-	(*ReadHomeReply)(nil),      // 16: cajun.admin.v1.ReadHomeReply
-	(*HomePosition)(nil),       // 17: cajun.admin.v1.HomePosition
-	(*HomeToken)(nil),          // 18: cajun.admin.v1.HomeToken
-	(*ReadProcesses)(nil),      // 19: cajun.admin.v1.ReadProcesses
-	(*ReadProcessesReply)(nil), // 20: cajun.admin.v1.ReadProcessesReply
-	(*ProcessPosition)(nil),    // 21: cajun.admin.v1.ProcessPosition
-	(*Event)(nil),              // 22: cajun.admin.v1.Event
-	(*HomeKind)(nil),           // 23: cajun.admin.v1.HomeKind
-	(Process_Status)(0),        // 24: cajun.admin.v1.Process.Status
-	(*Process)(nil),            // 25: cajun.admin.v1.Process
+	(ReadHome_Purpose)(0),         // 0: cajun.admin.v1.ReadHome.Purpose
+	(ProcessPosition_Part)(0),     // 1: cajun.admin.v1.ProcessPosition.Part
+	(*NodeEvents)(nil),            // 2: cajun.admin.v1.NodeEvents
+	(*NodeEventsReply)(nil),       // 3: cajun.admin.v1.NodeEventsReply
+	(*GetProcessWithResults)(nil), // 4: cajun.admin.v1.GetProcessWithResults
+	(*TakeTraffic)(nil),           // 5: cajun.admin.v1.TakeTraffic
+	(*TakeTrafficReply)(nil),      // 6: cajun.admin.v1.TakeTrafficReply
+	(*KindTraffic)(nil),           // 7: cajun.admin.v1.KindTraffic
+	(*FindActors)(nil),            // 8: cajun.admin.v1.FindActors
+	(*FindActorsReply)(nil),       // 9: cajun.admin.v1.FindActorsReply
+	(*IndexProgress)(nil),         // 10: cajun.admin.v1.IndexProgress
+	(*FoundActor)(nil),            // 11: cajun.admin.v1.FoundActor
+	(*CountActors)(nil),           // 12: cajun.admin.v1.CountActors
+	(*CountActorsReply)(nil),      // 13: cajun.admin.v1.CountActorsReply
+	(*ReadActors)(nil),            // 14: cajun.admin.v1.ReadActors
+	(*ReadActorsReply)(nil),       // 15: cajun.admin.v1.ReadActorsReply
+	(*ReadHome)(nil),              // 16: cajun.admin.v1.ReadHome
+	(*ReadHomeReply)(nil),         // 17: cajun.admin.v1.ReadHomeReply
+	(*HomePosition)(nil),          // 18: cajun.admin.v1.HomePosition
+	(*HomeToken)(nil),             // 19: cajun.admin.v1.HomeToken
+	(*ReadProcesses)(nil),         // 20: cajun.admin.v1.ReadProcesses
+	(*ReadProcessesReply)(nil),    // 21: cajun.admin.v1.ReadProcessesReply
+	(*ProcessPosition)(nil),       // 22: cajun.admin.v1.ProcessPosition
+	(*Event)(nil),                 // 23: cajun.admin.v1.Event
+	(*GetProcessRequest)(nil),     // 24: cajun.admin.v1.GetProcessRequest
+	(*HomeKind)(nil),              // 25: cajun.admin.v1.HomeKind
+	(Process_Status)(0),           // 26: cajun.admin.v1.Process.Status
+	(*Process)(nil),               // 27: cajun.admin.v1.Process
 }
 var file_cajun_admin_v1_node_proto_depIdxs = []int32{
-	22, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
-	22, // 1: cajun.admin.v1.NodeEventsReply.changes:type_name -> cajun.admin.v1.Event
-	6,  // 2: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
-	10, // 3: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	9,  // 4: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	7,  // 5: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
-	9,  // 6: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	7,  // 7: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
-	10, // 8: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
-	9,  // 9: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
-	17, // 10: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
-	0,  // 11: cajun.admin.v1.ReadHome.purpose:type_name -> cajun.admin.v1.ReadHome.Purpose
-	23, // 12: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
-	17, // 13: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
-	17, // 14: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
-	21, // 15: cajun.admin.v1.ReadProcesses.position:type_name -> cajun.admin.v1.ProcessPosition
-	24, // 16: cajun.admin.v1.ReadProcesses.statuses:type_name -> cajun.admin.v1.Process.Status
-	25, // 17: cajun.admin.v1.ReadProcessesReply.processes:type_name -> cajun.admin.v1.Process
-	21, // 18: cajun.admin.v1.ReadProcessesReply.next:type_name -> cajun.admin.v1.ProcessPosition
-	1,  // 19: cajun.admin.v1.ProcessPosition.part:type_name -> cajun.admin.v1.ProcessPosition.Part
-	20, // [20:20] is the sub-list for method output_type
-	20, // [20:20] is the sub-list for method input_type
-	20, // [20:20] is the sub-list for extension type_name
-	20, // [20:20] is the sub-list for extension extendee
-	0,  // [0:20] is the sub-list for field type_name
+	23, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
+	23, // 1: cajun.admin.v1.NodeEventsReply.changes:type_name -> cajun.admin.v1.Event
+	24, // 2: cajun.admin.v1.GetProcessWithResults.request:type_name -> cajun.admin.v1.GetProcessRequest
+	7,  // 3: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
+	11, // 4: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	10, // 5: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	8,  // 6: cajun.admin.v1.CountActors.range:type_name -> cajun.admin.v1.FindActors
+	10, // 7: cajun.admin.v1.CountActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	8,  // 8: cajun.admin.v1.ReadActors.range:type_name -> cajun.admin.v1.FindActors
+	11, // 9: cajun.admin.v1.ReadActorsReply.found:type_name -> cajun.admin.v1.FoundActor
+	10, // 10: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
+	18, // 11: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
+	0,  // 12: cajun.admin.v1.ReadHome.purpose:type_name -> cajun.admin.v1.ReadHome.Purpose
+	25, // 13: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
+	18, // 14: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
+	18, // 15: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
+	22, // 16: cajun.admin.v1.ReadProcesses.position:type_name -> cajun.admin.v1.ProcessPosition
+	26, // 17: cajun.admin.v1.ReadProcesses.statuses:type_name -> cajun.admin.v1.Process.Status
+	27, // 18: cajun.admin.v1.ReadProcessesReply.processes:type_name -> cajun.admin.v1.Process
+	22, // 19: cajun.admin.v1.ReadProcessesReply.next:type_name -> cajun.admin.v1.ProcessPosition
+	1,  // 20: cajun.admin.v1.ProcessPosition.part:type_name -> cajun.admin.v1.ProcessPosition.Part
+	21, // [21:21] is the sub-list for method output_type
+	21, // [21:21] is the sub-list for method input_type
+	21, // [21:21] is the sub-list for extension type_name
+	21, // [21:21] is the sub-list for extension extendee
+	0,  // [0:21] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_node_proto_init() }
@@ -1694,13 +1745,14 @@ func file_cajun_admin_v1_node_proto_init() {
 	}
 	file_cajun_admin_v1_admin_proto_init()
 	file_cajun_admin_v1_home_proto_init()
+	file_cajun_admin_v1_process_proto_init()
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_node_proto_rawDesc), len(file_cajun_admin_v1_node_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   20,
+			NumMessages:   21,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

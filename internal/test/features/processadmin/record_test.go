@@ -60,12 +60,12 @@ func TestEndedProcessKeepsValuesWithoutSecrets(t *testing.T) {
 
 		shown := w.shown("17")
 		for name, want := range map[string]string{"request": `{"owner":"Ada"}`, "message": "", "quote": `{"owner":"Cleo"}`, "large": "",
-			"list": `[{"owner":"Bob"}]`} {
+			"list": ""} {
 			if v := shown[name]; v.GetJson() != want || v.GetSize() == 0 || v.GetIsCut() != (name == "large") {
 				t.Errorf("%s is shown as %v, want %s", name, v, want)
 			}
 		}
-		if rows := w.storedRows("17"); strings.Contains(rows, "secret") || strings.Contains(rows, "pin") || !strings.Contains(rows, "Cleo") {
+		if rows := w.storedRows("17"); strings.Contains(rows, "secret") || strings.Contains(rows, "pin") || strings.Contains(rows, "Bob") || !strings.Contains(rows, "Cleo") {
 			t.Errorf("the store has %q", rows)
 		}
 
@@ -95,7 +95,7 @@ func TestValuesOfARecordAreBounded(t *testing.T) {
 			inWorld(t, func(t *testing.T, w *world) {
 				w.deploy(hostWith(cajun.MethodOptions{Version: 1, Queue: queue}, func(p *process) (err error) {
 					for i := range 5 {
-						err = errors.Join(err, returns(p, fmt.Sprint(i), map[string]string{"a": strings.Repeat("x ", 1500)}))
+						err = errors.Join(err, child(p, fmt.Sprint(i), strings.Repeat("x ", most/8)))
 					}
 					return err
 				}))
@@ -104,7 +104,7 @@ func TestValuesOfARecordAreBounded(t *testing.T) {
 
 				shown := w.shown("17")
 				kept := strings.Count(w.storedRows("17"), "x ") * 2
-				if kept > most || kept < most-100 || !strings.HasPrefix(shown["4"].GetJson(), `{"a":"x x`) || shown["0"].GetJson() != "" || !shown["0"].GetIsCut() {
+				if kept > most || kept < most*3/4 || !strings.HasPrefix(shown["4"].GetJson(), `{"owner":"x x`) || shown["0"].GetJson() != "" || !shown["0"].GetIsCut() {
 					t.Errorf("the record keeps %d bytes: %v", kept, shown)
 				}
 			})
