@@ -48,6 +48,8 @@ type rareFields struct {
 	ordering
 	// undone is the stored task whose transaction was undone last, or nil.
 	undone atomic.Pointer[undoneTask]
+	// excess counts the calls in the mailbox that have callExtras.excess. The activation's mutex guards it.
+	excess int
 	// letters decides which dead letters run before a message. Only the activation's own goroutine uses it.
 	letters attempt.Order
 	// hasLostHook is true if the commit of a hook has failed. The instance in memory may then rely on timers that it does not have.

@@ -334,11 +334,16 @@ func (a *activation) noRoom(c *call, err error) *rpc.Failure {
 		return rpc.Interrupted(err, guarantee.NotExecuted, "while the actor waited for room in the memory of its node")
 	}
 	a.shard.kind.metrics.Count(telemetry.NoRoom)
-	f := rpc.Exceeded(cajunv1.Limit_LIMIT_MEMORY,
-		"node %s cannot load a %s, because its memory is full (%v) and all its actors are in use: "+
-			"call again later, raise the limit, or add nodes", n.Node, a.self.Kind(), n.room.Usage())
+	f := a.shard.kind.memoryFull(n)
 	f.Retryable = c.origin == originProcess // a process waits until its step can be stored
 	return f
+}
+
+// memoryFull returns the failure of a call whose actor gets no room.
+func (k *Hosted) memoryFull(n *node) *rpc.Failure {
+	return rpc.Exceeded(cajunv1.Limit_LIMIT_MEMORY,
+		"node %s cannot load a %s, because its memory is full (%v) and all its actors are in use: "+
+			"call again later, raise the limit, or add nodes", n.Node, k.spec.Name, n.room.Usage())
 }
 
 // backgroundRank returns how urgently the background work needs the stored data of the actor.

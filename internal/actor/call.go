@@ -154,6 +154,9 @@ type callExtras struct {
 	// deadlocks counts the earlier attempts that were undone because they were in a deadlock.
 	deadlocks uint32
 
+	// excess is the weight of a one-way call while it waits beyond the capacity of its mailbox. The activation's mutex guards it then.
+	excess int
+
 	// stream describes the stream that the call opens, or is nil.
 	stream *streamRequest
 	// converts is true if a local caller has another type for the reply than the host.
@@ -240,8 +243,8 @@ func (c *call) answer(r rpc.Result) {
 			r.Changes = new(transaction.Changes) // the other node expects them
 		}
 		c.peer.Respond(c.requestID, r)
-	case isRedirect(r.Fail) && c.isOneWay() && c.activation != nil:
-		c.activation.shard.node.handovers.noteDropped(1) // the shard has left just before its handler
+	case r.Fail != nil && c.isOneWay():
+		c.reportFailure(r.Fail)
 	}
 
 	if c.entry != nil && c.origin == originCaller { // a task leaves after its commit

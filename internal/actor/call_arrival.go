@@ -176,10 +176,12 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 
 	s := to.host.Shard(r.Shard)
 	isServed := s != nil && s.epoch == r.Epoch
-	if !isServed && r.OneWay && r.Task == nil {
-		return sys.acceptUnserved(to, from.Session(), r, now)
-	}
-	if !isServed {
+	switch isOneWay := r.OneWay && r.Task == nil; {
+	case isOneWay && isServed:
+		return sys.acceptOneWay(s, to, from.Session(), r, now)
+	case isOneWay:
+		return sys.acceptOneWay(nil, to, from.Session(), r, now)
+	case !isServed:
 		return sys.notOwner(r.Kind, r.Shard)
 	}
 

@@ -10,7 +10,6 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
-	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/base/invariant"
@@ -151,17 +150,10 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 		a.takeBackBefore(c)
 	}
 
-	limit := c.mailboxLimit()
-	isAwaited := a.lock != nil && a.lock.admits(c) // the calls in the mailbox wait for this one
-	if int(a.queued) >= limit {
-		a.removeQueued(maxDropped, func(c *call) bool {
-			return c.isWithdrawn() && c.joined == nil && c.entry == nil // a repeat may have a caller
-		})
-	}
-	if int(a.queued) >= limit && !isAwaited {
-		return false, rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX,
-			"the mailbox of %s is full (%d messages): "+
-				"call less often, shard the work over more actors, or raise mailbox_capacity", a.shard.kind.spec.Name, a.queued)
+	if c.excess > 0 {
+		a.countExcess(c)
+	} else if !a.hasRoomFor(c) {
+		return false, a.shard.kind.mailboxFull(int(a.queued))
 	}
 
 	a.background.isInBurst = false
@@ -196,6 +188,33 @@ func (a *activation) enqueue(c *call) (gone bool, fail *rpc.Failure) {
 		a.wake(quick)
 	}
 	return false, nil
+}
+
+// hasRoomFor reports whether the mailbox takes a call. The caller holds a.mu.
+func (a *activation) hasRoomFor(c *call) bool {
+	invariant.Held(&a.mu)
+
+	limit := c.mailboxLimit()
+	a.dropWithdrawn(limit)
+	switch {
+	case int(a.queued) < limit, c.keepsPlace():
+		return true
+	case a.lock != nil && a.lock.admits(c): // the calls in the mailbox wait for this one
+		return true
+	}
+	isRunningWork := limit > a.shard.kind.capacity
+	return isRunningWork && a.queuedWithoutExcess() < limit
+}
+
+// dropWithdrawn removes some withdrawn calls if the mailbox has reached a limit. The caller holds a.mu.
+func (a *activation) dropWithdrawn(limit int) {
+	invariant.Held(&a.mu)
+
+	if int(a.queued) >= limit {
+		a.removeQueued(maxDropped, func(c *call) bool {
+			return c.isWithdrawn() && c.joined == nil && c.entry == nil // a repeat may have a caller
+		})
+	}
 }
 
 // mailboxLimit returns the number of waiting calls from which the mailbox refuses this one.
@@ -438,6 +457,9 @@ func (a *activation) unlink(c, before *call) {
 	}
 	c.next = nil
 	a.queued--
+	if c.excess > 0 {
+		a.releaseExcess(c)
+	}
 }
 
 // mayNeedStore reports whether the next turn may have to wait for the state store: for a running

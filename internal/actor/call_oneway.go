@@ -8,9 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/state"
 )
 
 // This file decides where a one-way call at AT_MOST_ONCE runs while its shard moves. Its sender does not repeat it, so the node buffers it
@@ -19,30 +17,18 @@ import (
 // The draining shard runs the call itself if a later call of its sender passes the drain, or if the call is stranded: there is no
 // next owner.
 
-// deliverOneWay is deliver for a one-way call. The node buffers the call if the shard does not admit it.
+// deliverOneWay is deliver for a one-way call of a local caller. The node buffers the call if the shard does not admit it.
 func (s *Shard) deliverOneWay(key string, c *call) *rpc.Failure {
+	if fail := s.noMemoryFor(key); fail != nil {
+		return fail
+	}
 	fail := s.deliver(key, c)
 	if !isRedirect(fail) {
 		return fail
 	}
 
-	c.acceptedBefore = s.outbox.Sequencer.Last()
-	s.node.handovers.buffer(s.id, newBufferedCall(key, s.epoch, c))
-	return nil
-}
-
-// acceptUnserved is Accept for a one-way call whose sender has named an epoch that this node does not serve yet, or any more.
-func (sys *System) acceptUnserved(to *callee, session string, r *link.Request, now time.Time) *rpc.Failure {
-	c, fail := to.call(session, r, now)
-	if fail != nil {
-		return fail
-	}
-
-	served := sys.handovers.buffer(state.Shard{Kind: r.Kind, Number: r.Shard}, newBufferedCall(r.Key, r.Epoch, c))
-	if served != nil {
-		return served.deliverOneWay(r.Key, c)
-	}
-	return nil
+	_, fail = s.node.keepOneWay(s, s.id, s.epoch, key, c, func() *rpc.Failure { return s.node.noRoomInBuffer(s.id, key) })
+	return fail
 }
 
 // open makes a new shard reachable. The one-way calls that have waited for it come first.
@@ -62,12 +48,13 @@ func (s *Shard) withdraw() {
 	s.node.handovers.wake(s.id)
 }
 
-// deliverBuffered puts calls that were buffered for this ownership into their mailboxes.
+// deliverBuffered puts calls that were buffered for this ownership into their mailboxes. They need no room, because they are in memory
+// already.
 func (s *Shard) deliverBuffered(calls []bufferedCall) {
 	for _, b := range calls {
-		fail := s.deliverOneWay(b.key, b.call)
+		_, fail := s.node.keepOneWay(s, s.id, s.epoch, b.key, b.call, func() *rpc.Failure { return nil })
 		if fail != nil {
-			s.node.handovers.noteDropped(1)
+			s.node.handovers.noteDropped(s.id, 1)
 		}
 	}
 }
@@ -105,7 +92,7 @@ func (a *activation) bufferQueued() []*call {
 	var buffered []bufferedCall
 	for _, c := range leaving {
 		if c.attempt > 0 { // its handler has begun once
-			s.node.handovers.noteDropped(1)
+			s.node.handovers.noteDropped(s.id, 1)
 			continue
 		}
 		buffered = append(buffered, newBufferedCall(a.self.key, s.epoch, c))

@@ -239,6 +239,7 @@ func (c *call) nextAttempt() *call {
 // runAgain puts the next attempt of a call into the mailbox: behind the other calls, unless it keeps its place.
 func (c *call) runAgain(next *call) {
 	a := c.activation
+	next.activation = a
 	c.original.Store(next) // so that the caller can still cancel it
 	if next.turn.interruption() != nil {
 		next.answer(rpc.Failed(turnIsRetried()))

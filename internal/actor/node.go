@@ -111,6 +111,8 @@ type Network interface {
 	AskAboutWait(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer
 	// AskActor brings an encoded request of the engine to an actor, and returns the reply.
 	AskActor(ctx context.Context, to rpc.ActorID, task link.TaskKind, request []byte) (*statev1.DeadList, *rpc.Failure)
+	// ReportFull tells another node to ask before its next one-way call to an actor, or to any actor for the zero ID. It does not block.
+	ReportFull(session string, id rpc.ActorID)
 
 	Forwarder
 }
@@ -150,6 +152,7 @@ type node struct {
 	stamps       stamps
 	parcels      parcels
 	handovers    handovers
+	oneWayLog    oneWayLog
 	members      membersRefresher
 	// loads has a token for each actor that is being loaded without a call.
 	loads    slots.Slots
@@ -171,6 +174,8 @@ type node struct {
 	coarseClock atomic.Int64
 	// streams counts the streams that the node's actors send. See maxStreams.
 	streams atomic.Int64
+	// excess is the weight of the one-way calls in handoff buffers and beyond the capacity of mailboxes. See crowdedExcess.
+	excess atomic.Int64
 	// receiving counts the calls of broadcasts. See maxReceiving.
 	receiving atomic.Int64
 }

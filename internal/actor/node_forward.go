@@ -38,7 +38,7 @@ func (hs *handovers) forward(h *handover) {
 		}
 
 		unsent := hs.send(h, calls)
-		hs.noteDropped(len(unsent))
+		hs.noteDropped(h.id, len(unsent))
 	}
 }
 
@@ -153,7 +153,7 @@ func (hs *handovers) sendTo(ctx context.Context, to Owner, id state.Shard, calls
 		if fail.Retryable || fail.Interrupted {
 			break
 		}
-		hs.noteDropped(1)
+		hs.noteDropped(id, 1)
 	}
 
 	if sent == 0 {

@@ -8,9 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -20,14 +19,8 @@ import (
 //
 // A sender keeps its order, because it calls System.AwaitHandover at the earlier owner before its first call to the next one.
 
-const (
-	// maxBufferedCalls and maxBufferedBytes bound what a node buffers. Calls from a mailbox are always buffered, because they are in
-	// memory already.
-	maxBufferedCalls = 64 << 10
-	maxBufferedBytes = 64 << 20
-	// reportPause is the time for which dropped calls are counted before the warning.
-	reportPause = time.Second
-)
+// reportPause is the time for which dropped calls are counted before the warning.
+const reportPause = time.Second
 
 // Owner is a node that owns a shard, or has owned it, under an epoch.
 type Owner struct {
@@ -40,7 +33,8 @@ type bufferedCall struct {
 	call  *call
 	key   string
 	epoch uint64
-	size  int
+	// excess is what the call adds to node.excess. It is 0 for a call from a mailbox, which is in memory already.
+	excess int
 }
 
 // newBufferedCall returns a copy of a call that has not started, without its place in a mailbox and a lane.
@@ -49,12 +43,7 @@ func newBufferedCall(key string, epoch uint64, c *call) bufferedCall {
 		began: c.began, callExtras: c.callExtras}
 	copied.acceptedBefore = c.acceptedBefore
 	copied.turn.deadline = c.turn.deadline
-
-	size := len(key) + proto.Size(c.req)
-	for name, value := range c.Headers {
-		size += len(name) + len(value)
-	}
-	return bufferedCall{call: copied, key: key, epoch: epoch, size: size}
+	return bufferedCall{call: copied, key: key, epoch: epoch}
 }
 
 // handovers has the buffered calls of a node. Its mutex comes after that of an activation.
@@ -64,7 +53,7 @@ type handovers struct {
 	mu sync.Mutex
 	// byShard has an entry for each shard of the hosted kinds that was served, or had buffered calls.
 	byShard      map[state.Shard]*handover
-	calls, bytes int
+	calls int
 	// active counts the shards with a goroutine.
 	active int
 	// dropped counts the calls that no warning has reported yet.
@@ -112,16 +101,17 @@ func (hs *handovers) buffer(id state.Shard, c bufferedCall) (served *Shard) {
 	}
 
 	h := hs.ofLocked(id)
-	isMailboxFull := len(h.byKey[c.key]) >= hs.node.Kinds[id.Kind].capacity
-	isNodeFull := hs.calls >= maxBufferedCalls || hs.bytes >= maxBufferedBytes
-	if isMailboxFull || isNodeFull {
-		hs.noteDroppedLocked(1)
-		return nil
-	}
-
+	c.excess = weightOf(c.key, c.call)
 	hs.addLocked(h, c)
 	h.byKey[c.key] = append(h.byKey[c.key], c)
 	return nil
+}
+
+// count returns the number of the buffered calls of an actor.
+func (hs *handovers) count(id state.Shard, key string) int {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	return len(hs.ofLocked(id).byKey[key])
 }
 
 // bufferFirst keeps the calls from the mailbox of one actor. They come before those that are buffered already.
@@ -146,7 +136,7 @@ func (hs *handovers) addLocked(h *handover, c bufferedCall) {
 	invariant.Held(&hs.mu)
 
 	hs.calls++
-	hs.bytes += c.size
+	hs.node.excess.Add(int64(c.excess))
 	if h.byKey == nil {
 		h.byKey = make(map[string][]bufferedCall)
 	}
@@ -176,7 +166,7 @@ func (hs *handovers) removeLocked(h *handover, key string, matches func(buffered
 		}
 		removed = append(removed, c)
 		hs.calls--
-		hs.bytes -= c.size
+		hs.node.excess.Add(-int64(c.excess))
 	}
 
 	if len(kept) == 0 {
@@ -280,16 +270,12 @@ func (sys *System) AwaitHandover(ctx context.Context, id state.Shard, epoch uint
 	return h.next, true
 }
 
-// noteDropped counts one-way calls that no node will run.
-func (hs *handovers) noteDropped(calls int) {
+// noteDropped counts one-way calls to a shard that no node will run.
+func (hs *handovers) noteDropped(id state.Shard, calls int) {
+	hs.node.Kinds[id.Kind].metrics.Add(telemetry.Dropped, calls)
+
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
-	hs.noteDroppedLocked(calls)
-}
-
-func (hs *handovers) noteDroppedLocked(calls int) {
-	invariant.Held(&hs.mu)
-
 	isFirst := hs.dropped == 0 && calls > 0
 	hs.dropped += calls
 	if !isFirst {

@@ -151,7 +151,7 @@ func (a *activation) keepsOutside(w *linkv1.Wait) bool {
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	return int(a.queued) >= 2*a.shard.kind.capacity && (a.current == nil || !a.current.isCallOf(w))
+	return a.queuedWithoutExcess() >= 2*a.shard.kind.capacity && (a.current == nil || !a.current.isCallOf(w))
 }
 
 // hasWait reports whether the running handler or hook of the actor has a wait that matches.

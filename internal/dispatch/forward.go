@@ -69,7 +69,7 @@ func (d *Dispatcher) Forward(ctx context.Context, session string, c *rpc.Call) *
 	}
 
 	c.Alias = names[known]
-	return peer.Call(ctx, d.Peers.Peer(session), c, nil).Fail
+	return peer.Forward(ctx, d.Peers.Peer(session), c)
 }
 
 // handoverAnswerTime is the time after which a node answers that it still forwards calls.

@@ -51,6 +51,20 @@ func Call(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader) rpc.
 // Attempt is Call for a caller that has a use for a late response. If the attempt ends because it is time to resend the call, *late gets
 // its response. Attempt creates *late only then, because nearly all calls are answered in time. late may be nil.
 func Attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, late **LateReply) rpc.Result {
+	if c.IsOneWay() {
+		if fail := p.awaitRoom(ctx, c); fail != nil {
+			return rpc.Failed(fail)
+		}
+	}
+	return attempt(ctx, p, c, events, late)
+}
+
+// Forward is Call for a one-way call whose caller has got nil already. So it is sent even if its actor is full.
+func Forward(ctx context.Context, p *Peer, c *rpc.Call) *rpc.Failure {
+	return attempt(ctx, p, c, nil, nil).Fail
+}
+
+func attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, late **LateReply) rpc.Result {
 	r := p.requests.Get().(*request)
 	defer p.requests.Put(r)
 	r.peer = p
@@ -63,7 +77,11 @@ func Attempt(ctx context.Context, p *Peer, c *rpc.Call, events *stream.Reader, l
 		return rpc.Failed(fail)
 	}
 	if r.frame.OneWay {
-		return rpc.Failed(r.send(ctx))
+		fail := r.send(ctx)
+		if fail == nil {
+			p.countOneWay(len(r.frame.Payload))
+		}
+		return rpc.Failed(fail)
 	}
 
 	timeout := r.setDeadline(now)
@@ -139,7 +157,7 @@ func (r *request) encode(now time.Time) *rpc.Failure {
 	case len(payload) > limit && frame.Method != "":
 		return rpc.RequestTooLarge(c.Method, len(payload), limit)
 	case frame.Timeout <= 0:
-		return r.unsent(context.DeadlineExceeded)
+		return r.peer.unsent(context.DeadlineExceeded)
 	}
 	return nil
 }
@@ -189,9 +207,9 @@ func (r *request) send(ctx context.Context) *rpc.Failure {
 	case errors.Is(err, link.ErrMalformed):
 		return rpc.Refuse(connect.CodeInvalidArgument, "the call of %s/%s cannot be sent: %v", c.Kind, c.Method.Name, err)
 	case ctx.Err() != nil:
-		return r.unsent(rpc.CauseOf(ctx))
+		return r.peer.unsent(rpc.CauseOf(ctx))
 	case c.OwnDeadline && !time.Now().Before(c.Deadline):
-		return r.unsent(context.DeadlineExceeded)
+		return r.peer.unsent(context.DeadlineExceeded)
 	}
 	if _, why := p.Endpoint.Failure(p.session); why != nil {
 		err = why // it names the reason, and err may be just a timeout
@@ -201,10 +219,10 @@ func (r *request) send(ctx context.Context) *rpc.Failure {
 
 // unsent returns the failure of a call whose caller stopped waiting before the request was sent.
 // The text contains the reason why the node cannot be reached, if that is known.
-func (r *request) unsent(cause error) *rpc.Failure {
-	doing := "before the call could be sent to node " + r.peer.name()
-	if _, why := r.peer.Endpoint.Failure(r.peer.session); why != nil {
-		doing += fmt.Sprintf(", which cannot be reached: %v: %s", why, r.peer.Endpoint.advice(r.peer.session))
+func (p *Peer) unsent(cause error) *rpc.Failure {
+	doing := "before the call could be sent to node " + p.name()
+	if _, why := p.Endpoint.Failure(p.session); why != nil {
+		doing += fmt.Sprintf(", which cannot be reached: %v: %s", why, p.Endpoint.advice(p.session))
 	}
 	return rpc.Interrupted(cause, guarantee.NotExecuted, doing)
 }
@@ -257,11 +275,14 @@ func encodedResult(response *link.Response) rpc.Result {
 
 // Notify sends a one-way request to the peer in a new goroutine. If it is lost, nobody learns that.
 func Notify(p *Peer, timeout time.Duration, frame link.Request) {
-	p.run(timeout, func(ctx context.Context) {
-		r := &request{peer: p, frame: frame}
-		r.frame.OneWay = true
-		if err := p.Endpoint.Send(ctx, p.linkPeer(), link.Frame{Request: &r.frame, Number: r}); err != nil {
-			p.Logger.Debug("a notice could not be sent", "peer", p.name(), "error", err)
-		}
-	})
+	p.run(timeout, func(ctx context.Context) { p.notify(ctx, frame) })
+}
+
+// notify is Notify on the caller's goroutine.
+func (p *Peer) notify(ctx context.Context, frame link.Request) {
+	r := &request{peer: p, frame: frame}
+	r.frame.OneWay = true
+	if err := p.Endpoint.Send(ctx, p.linkPeer(), link.Frame{Request: &r.frame, Number: r}); err != nil {
+		p.Logger.Debug("a notice could not be sent", "peer", p.name(), "error", err)
+	}
 }

@@ -17,6 +17,8 @@ type Handler interface {
 	// Handle handles a request that has arrived at the time now. It must not block. A failure is the response to the
 	// request. Otherwise Handle or a goroutine calls Respond, unless the request is one-way.
 	Handle(from *Peer, r *link.Request, now time.Time) *rpc.Failure
+	// Refused gets the failure of a one-way call, which has no response. It must not block.
+	Refused(r *link.Request, fail *rpc.Failure)
 }
 
 // Config describes what the exchange with other nodes needs.

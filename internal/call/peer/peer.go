@@ -29,6 +29,9 @@ type Peer struct {
 	pending pending
 	// queue has the responses that could not be sent at once.
 	queue responseQueue
+	// backpressure is for the one-way calls to the peer, and reports for those from it.
+	backpressure backpressure
+	reports      fullReports
 
 	mu sync.Mutex
 	// seen detects repeated frames of the peer.

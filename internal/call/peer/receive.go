@@ -14,6 +14,10 @@ func (p *Peer) receiveRequest(r *link.Request, now time.Time) {
 	if !isNew {
 		return
 	}
+	if r.Task != nil && r.Task.Kind == link.TaskReportFull {
+		p.backpressure.noteFull(rpc.ActorID{Kind: r.Kind, Key: r.Key})
+		return
+	}
 	if now.IsZero() {
 		now = time.Now()
 	}
@@ -26,8 +30,13 @@ func (p *Peer) receiveRequest(r *link.Request, now time.Time) {
 	} else {
 		fail = p.Handler.Handle(p, r, now)
 	}
-	if fail != nil && !r.OneWay {
+
+	switch {
+	case fail == nil:
+	case !r.OneWay:
 		p.queueFailure(r.ID, fail)
+	case r.Method != "": // otherwise it is a notice, whose loss does no harm
+		p.Handler.Refused(r, fail)
 	}
 }
 

@@ -33,6 +33,8 @@ const (
 	// Stuck is code that blocks its actor after its deadline. Abandonment is such code without which the actor has continued.
 	Stuck
 	Abandonment
+	// Dropped is a one-way call at AT_MOST_ONCE whose caller has got nil, and that no node runs.
+	Dropped
 	events
 )
 
@@ -52,6 +54,7 @@ var eventMetrics = [events]Metric{
 	Stuck:      {"cajun.handlers.stuck", "{turn}", Counter, "Handlers and hooks that still ran 5 s after their deadline."},
 	Abandonment: {"cajun.handlers.abandoned", "{turn}", Counter,
 		"Stuck handlers and hooks that the node has abandoned."},
+	Dropped: {"cajun.calls.dropped", "{call}", Counter, "One-way calls at AT_MOST_ONCE that were sent, and dropped without being executed."},
 }
 
 var timerDelays = Metric{"cajun.timer.delay", "s", Histogram, "Time between the due time of a timer and its handler."}
@@ -86,9 +89,12 @@ func (k *KindCounters) Method(name string) *MethodCounters {
 }
 
 // Count counts an event.
-func (k *KindCounters) Count(e Event) {
+func (k *KindCounters) Count(e Event) { k.Add(e, 1) }
+
+// Add counts n events.
+func (k *KindCounters) Add(e Event, n int) {
 	if k != nil {
-		k.counts[e].Add(1)
+		k.counts[e].Add(uint64(n))
 	}
 }
 
