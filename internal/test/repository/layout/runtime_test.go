@@ -25,6 +25,9 @@ var reachIntoGo = map[string][]string{
 	"internal/actor/carry/carry.go":         {memory},
 	"internal/actor/emptymaps/emptymaps.go": {memory},
 
+	// Each change of a state is searched for memory in two places. Reflection would take longer than the encoding.
+	"internal/actor/sharing/sharing.go": {memory},
+
 	// The results and errors of steps are stored with their private fields.
 	"internal/task/process/cause_value.go": {memory},
 	"internal/task/stepresult/read.go":     {memory},
