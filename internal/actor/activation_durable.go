@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/actor/statefield"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/group"
 	"github.com/cajun-go/cajun/internal/commit/journal"
@@ -23,7 +24,7 @@ type durable struct {
 	// is the encoded state before the present turn.
 	state proto.Message
 	base  []byte
-	// activated is the change of the state by the activation, or nil.
+	// activated is the change of the state by the constructor, or nil.
 	activated *activatedState
 	fitting
 	// participant stores the turns of the actor. Its lock guards journal, whose methods assert that.
@@ -35,8 +36,8 @@ type durable struct {
 	reply *group.DeferredReply
 	// deletes is true if a turn has deleted the actor. The instance in memory then began with an empty state.
 	deletes bool
-	// isHookSplit is true if the messages or timers of OnActivate were stored without its change of the state.
-	isHookSplit bool
+	// isShared is true if a turn or a hook has left memory in two places of the state. See endSharing.
+	isShared bool
 	// mayFail is true if the handler of a stored task may have failed. participant guards it.
 	mayFail bool
 	// areWaitsSettled is false while the state may have ended waits whose results are not stored. See settleWaits.
@@ -45,6 +46,8 @@ type durable struct {
 	expectsEntries bool
 	// flags says which sorts of tasks the actor has. They share a field, so that idle actors stay small.
 	flags atomic.Uint32
+	// holders are the fields in which the instance keeps state.
+	holders statefield.Holders
 	// reservations counts the commits that have room in the node's memory. See reserveForCommit.
 	reservations atomic.Int32
 	// accepted is the number of the first accepted message that no handler has run for, or 0.
@@ -59,7 +62,7 @@ type durable struct {
 	suspects *suspects
 }
 
-// activatedState is a change of the state by the activation of the actor, for example because the program has moved a
+// activatedState is a change of the state by the constructor of the actor, for example because the program has moved a
 // value to another field. journal.Cause decides which writes store the change.
 type activatedState struct{ before, after []byte }
 
@@ -103,8 +106,8 @@ func (d *durable) releaseRows() {
 
 // rebase makes the state after the activation the one that a failed turn goes back to. It returns a
 // failure if this state cannot be stored.
-func (d *durable) rebase(state proto.Message) *rpc.Failure {
-	b, err := encodeState(state)
+func (d *durable) rebase() *rpc.Failure {
+	b, _, err := d.encode()
 	if err == nil && !bytes.Equal(b, d.base) {
 		err = d.activation.shard.kind.checkNesting(b)
 		if err == nil {
@@ -146,7 +149,7 @@ func (d *durable) isChanged() bool {
 	if d.state == nil {
 		return false
 	}
-	encoded, err := encodeState(d.state)
+	encoded, _, err := d.encode()
 	return err != nil || !bytes.Equal(encoded, d.base)
 }
 
@@ -155,7 +158,7 @@ func (d *durable) presentState() []byte {
 	if d == nil || d.state == nil {
 		return nil
 	}
-	encoded, _ := encodeState(d.state)
+	encoded, _, _ := d.encode()
 	return encoded
 }
 

@@ -2,30 +2,43 @@ package actor
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"errors"
+	"fmt"
 	"slices"
 	"time"
 
+	"connectrpc.com/connect/v2"
+
+	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
-// This file runs the hooks of an actor, and stores their messages and timers. It warns of what it does not store, because an error
-// would cost the hook its other effects, too.
+// This file runs the hooks of an actor. What a hook changes in the state commits with its messages and timers, or the hook fails.
 
-// hookEffects says which messages and timers of a hook are stored.
+// hook is a lifecycle method of an instance.
+type hook struct {
+	name string
+	run  func(context.Context) error
+	// cause is that of a write with its change of the state.
+	cause journal.Cause
+}
+
+// hookEffects says which effects of a hook are stored.
 type hookEffects uint8
 
 const (
-	storeEffects hookEffects = iota
-	dropTimers               // the actor is deleted
-	dropEffects              // the hook is OnUndo
-	joinTurn                 // a locked actor gets another instance
+	storeEffects  hookEffects = iota
+	dropTimers                // the actor is deleted, with its state and its timers
+	refuseEffects             // the hook is OnUndo
+	joinTurn                  // a locked actor gets another instance
 )
 
-// runHook runs a hook of an actor for the call that needs it, which may be nil. The hook can send messages, set timers and publish
-// events, which take effect if it returns nil. Its calls to other actors belong to no transaction. Its context ends after the node's
-// call timeout, because calls wait for the hook.
-func (a *activation) runHook(hook func(context.Context) error, mode hookEffects, needs *call) error {
+// runHook runs a hook of an actor for the call that needs it, which may be nil. The hook can change the state, send messages, set timers
+// and publish events, which take effect if it returns nil. Its calls to other actors belong to no transaction. Its context ends after the
+// node's call timeout, because calls wait for the hook.
+func (a *activation) runHook(h hook, mode hookEffects, needs *call) error {
 	c := &call{activation: a, method: a.shard.kind.taskMethod, durable: a.durable,
 		callExtras: &callExtras{origin: originHook}}
 	c.turn.call = c
@@ -43,7 +56,8 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 		}
 	}()
 
-	err := hook(&c.turn)
+	before := a.durable.presentState()
+	err := a.callHook(&c.turn, h.name, h.run)
 	e, retry := c.turn.end()
 	if retry != nil { // for example, it could not read rows
 		return retryCause{retry}
@@ -52,31 +66,104 @@ func (a *activation) runHook(hook func(context.Context) error, mode hookEffects,
 		return err
 	}
 
-	if mode == dropTimers && e != nil {
-		if slices.ContainsFunc(e.changes, journal.Change.SetsTimer) {
-			a.warnOfLoss("OnPassivate has set a timer of a deleted actor; the timer is dropped")
-		}
-		e.changes = slices.DeleteFunc(e.changes, journal.Change.IsCleared)
+	d := a.durable
+	var change *hookChange
+	if mode == dropTimers {
+		a.dropForDeleted(e, before)
+	} else {
+		change, err = a.changeOfHook(h, before)
+	}
+	if err != nil {
+		return err
+	}
+	if change != nil {
+		e = cmp.Or(e, &effects{durable: d})
+		e.hasHookChange = true
 	}
 
-	hasChanges := e != nil && len(e.changes) > 0
+	mustStore := change != nil || (e != nil && len(e.changes) > 0)
 	switch {
-	case !hasChanges && len(c.turn.afterCommit) == 0:
-	case mode == dropEffects:
-		a.warnOfLoss("OnUndo has sent a message, changed a timer or published an event; that is dropped: change only fields there")
+	case !mustStore && len(c.turn.afterCommit) == 0:
+		return nil
+	case mode == refuseEffects && change != nil:
+		return errors.New("it has changed the state: change only other fields")
+	case mode == refuseEffects:
+		return errors.New("it has sent a message, changed a timer or published an event: change only fields there")
 	case needs.takesHook(mode):
 		isKept = true
-		if hasChanges {
+		if mustStore {
 			needs.adoptHook(e, mode == joinTurn)
 		}
 		needs.turn.afterCommit = append(needs.turn.afterCommit, c.turn.afterCommit...)
-	case !hasChanges:
+		d.keepHookChange(change)
+		return nil
+	case !mustStore:
 		c.runAfterCommit()
-	default:
-		err = a.durable.submitHook(c, e)
-		isKept = err == nil
+		return nil
 	}
-	return err
+
+	if err := d.submitHook(c, e, change); err != nil {
+		return err
+	}
+	isKept = true
+	d.keepHookChange(change)
+	return d.awaitHook(h, change)
+}
+
+// hookChange is the state that a hook has left.
+type hookChange struct {
+	cause   journal.Cause
+	encoded []byte
+	// isShared is a result of durable.encode.
+	isShared bool
+}
+
+// changeOfHook returns what a hook has changed in the state, or nil. before is the encoded state that it has found.
+func (a *activation) changeOfHook(h hook, before []byte) (*hookChange, error) {
+	d := a.durable
+	if d == nil || d.state == nil {
+		return nil, nil
+	}
+	if err := a.checkStateField(); err != nil {
+		return nil, connect.Errorf(connect.CodeFailedPrecondition, "after %s, %v", h.name, err)
+	}
+
+	after, isShared, err := d.encode()
+	if err == nil && bytes.Equal(after, before) {
+		return nil, nil
+	}
+	if err == nil {
+		err = a.shard.kind.checkNesting(after)
+	}
+	if err != nil {
+		return nil, connect.Errorf(connect.CodeInternal, "the state that %s leaves cannot be stored: %v", h.name, err)
+	}
+	a.noteSize(after)
+	return &hookChange{cause: h.cause, encoded: after, isShared: isShared}, nil
+}
+
+// keepHookChange makes the change of a hook, which may be nil, the state before the next turn.
+func (d *durable) keepHookChange(change *hookChange) {
+	if change != nil {
+		d.base = change.encoded
+		d.isShared = change.isShared
+	}
+}
+
+// dropForDeleted drops what OnPassivate has done to the state and the timers of its deleted actor. To store that would take the deletion
+// back, and an error would cost the hook its messages. e may be nil.
+func (a *activation) dropForDeleted(e *effects, before []byte) {
+	if !bytes.Equal(a.durable.presentState(), before) {
+		a.warnOfLoss("OnPassivate has changed the state of a deleted actor; the change is deleted with the actor")
+	}
+	if e == nil {
+		return
+	}
+
+	if slices.ContainsFunc(e.changes, journal.Change.SetsTimer) {
+		a.warnOfLoss("OnPassivate has set a timer of a deleted actor; the timer is dropped")
+	}
+	e.changes = slices.DeleteFunc(e.changes, journal.Change.IsCleared)
 }
 
 // takesHook reports whether the effects of a hook belong to the turn of c, which may be nil. They do if the hook has seen changes that
@@ -85,66 +172,59 @@ func (c *call) takesHook(mode hookEffects) bool {
 	return c != nil && c.transaction != nil && (c.activation.lock != nil || mode == dropTimers || c.isPreview())
 }
 
-// runActivator runs OnActivate with runHook.
-func (a *activation) runActivator(hook activator, mode hookEffects, needs *call) error {
-	before := a.durable.presentState()
-	return a.runHook(func(ctx context.Context) error {
-		err := a.callHook(ctx, "OnActivate", hook.OnActivate)
-		e, _ := TurnFrom(ctx).end()
-		if err == nil && e != nil && len(e.changes) > 0 {
-			e.stateOfHook = a.durable.stateOfHook(before)
-		}
-		return err
-	}, mode, needs)
-}
+// passivation is the journal.Author of what OnPassivate changes.
+type passivation struct{}
 
-// stateOfHook returns the state if OnActivate has changed it, and that is stored with its messages and timers. A hook that notes what it
-// has sent would otherwise send it again after each read. before is the state that the hook has found. No hook creates an actor, and none
-// takes a unique value, because a refusal would then fail the reads, too.
-func (d *durable) stateOfHook(before []byte) []byte {
-	after := d.presentState()
-	if bytes.Equal(after, before) {
-		return nil
-	}
+func (passivation) Entry() *historyv1.Entry { return &historyv1.Entry{Method: "(passivation)"} }
 
-	updatesStoredState := len(after) > 0 && d.hasStoredState()
-	if !updatesStoredState || d.activation.shard.kind.checkNesting(after) != nil || d.takesUnique(after) {
-		d.isHookSplit = true
-		return nil
-	}
-	return after
-}
-
-// warnOfSplitHook warns if the actor leaves memory, and no handler has stored the change that belongs to the messages of OnActivate.
-func (d *durable) warnOfSplitHook() {
-	if d.isHookSplit && d.isActivationUnstored() && !d.deletes {
-		d.activation.warnOfLoss("OnActivate has sent a message or set a timer, but no handler has stored its change of the state, so it " +
-			"may do that again: make the change and the message in a handler")
-	}
-}
-
-// submitHook stores the effects of a hook as a write of their own.
-func (d *durable) submitHook(c *call, e *effects) error {
+// submitHook stores the effects of a hook as a write of their own. change may be nil.
+func (d *durable) submitHook(c *call, e *effects, change *hookChange) error {
 	w := journal.Write{Cause: journal.ByHook, Changes: e.changes}
-	if e.stateOfHook != nil {
-		d.setActivatedState(&w, e.stateOfHook)
+	if change != nil {
+		w.Cause = change.cause
+		if w.Cause == journal.ByPassivation {
+			w.Author = passivation{}
+		}
+		d.setActivatedState(&w, change.encoded)
+		w.Alone = d.mayBeRefused(&w, nil)
+	}
+	if w.Alone {
+		_ = d.settle() // submit returns the error
 	}
 	if unstorable := d.checkSize(&w); unstorable != nil {
-		return unstorable.Cause
+		return fmt.Errorf("what its hook leaves cannot be stored: %w", unstorable.Cause)
 	}
 
 	c.awaitCommit(&w, e, true)
 	w.Then(func(err error) {
 		if err != nil {
 			d.activation.rareFields().hasLostHook.Store(true)
-			d.activation.warnOfLoss("the commit with the messages and timers of a hook has failed; OnActivate runs again, "+
-				"but those of OnPassivate may be lost", "error", err)
+			d.activation.warnOfLoss("the commit of a hook has failed; OnActivate runs again, but the changes, messages and timers "+
+				"of OnPassivate may be lost", "error", err)
 		}
 	})
 	if fail := d.submit(w); fail != nil {
 		return retryCause{fail}
 	}
 	return nil
+}
+
+// awaitHook waits for the commit of a hook if later turns must not share it. They could make that of OnPassivate collide, which cannot run
+// again. And a state that the store refuses has to fail the activation, and not the first handler. change may be nil.
+func (d *durable) awaitHook(h hook, change *hookChange) error {
+	if change == nil && h.cause != journal.ByPassivation {
+		return nil
+	}
+	err := d.settle()
+	if err == nil {
+		return nil
+	}
+
+	fail := notCommitted(err)
+	if fail.Retryable {
+		return retryCause{fail}
+	}
+	return fail.Err()
 }
 
 // undoReadsForHook keeps OnPassivate from sending what a read has changed.
@@ -154,11 +234,12 @@ func (a *activation) undoReadsForHook() {
 	}
 }
 
-// runPassivator runs OnPassivate, if the actor has it. Errors are logged. needs is that of runHook.
-func (a *activation) runPassivator(mode hookEffects, needs *call) {
-	hook, ok := a.actor.(passivator)
+// runPassivator runs OnPassivate, if the actor has it. Errors are logged. needs is that of runHook. It reports whether the hook has changed
+// the state.
+func (a *activation) runPassivator(mode hookEffects, needs *call) (hasChanged bool) {
+	instance, ok := a.actor.(passivator)
 	if !ok || a.shard.phase.Load() == shardGone {
-		return
+		return false
 	}
 	defer func() {
 		if recovered := recover(); recovered != nil {
@@ -172,27 +253,21 @@ func (a *activation) runPassivator(mode hookEffects, needs *call) {
 		a.tryOnUndo() // the hook must not report derived values that were undone
 	}
 	if a.actor == nil { // OnUndo was abandoned
-		return
+		return false
 	}
 
-	before := d.presentState()
-	hasChanges := false
-	err := a.runHook(func(ctx context.Context) error {
-		err := a.callHook(ctx, "OnPassivate", hook.OnPassivate)
-		e, _ := TurnFrom(ctx).end()
-		hasChanges = e != nil && len(e.changes) > 0
-		return err
-	}, mode, needs)
-	if err != nil {
+	var before []byte
+	if d != nil && mode != dropTimers {
+		before = d.base
+		// The change of a failed OnUndo must not commit with that of the hook.
+		if d.isChanged() {
+			if err := d.rollback(); err != nil {
+				return false
+			}
+		}
+	}
+	if err := a.runHook(hook{"OnPassivate", instance.OnPassivate, journal.ByPassivation}, mode, needs); err != nil {
 		a.shard.node.Logger.Warn("OnPassivate failed", a.logFields("error", err)...)
-		return
 	}
-
-	if mode != dropTimers && !bytes.Equal(before, d.presentState()) {
-		a.warnOfLoss("OnPassivate has changed the state; the change is dropped: make it in a handler, or send the actor a message")
-	}
-	if hasChanges && !needs.takesHook(mode) && a.durable != nil {
-		// The hook cannot run again, so no later turn may share its commit, and make it collide. The next call finds a failure.
-		_ = a.durable.settle()
-	}
+	return d != nil && mode != dropTimers && !bytes.Equal(before, d.base)
 }

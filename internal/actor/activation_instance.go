@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // This file creates the instance of an actor, and removes it from memory.
@@ -60,19 +61,33 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 	}
 
 	a.setInstance(actor)
-	if hook, ok := actor.(activator); ok {
-		if err := a.runActivator(hook, mode, c); err != nil {
-			a.endContext(endNotActivated)
-			a.dropMemory()
-			if a.shard.ctx.Err() != nil {
-				return a.shard.notOwner() // the next owner activates the actor
-			}
-			return notActivated(a.self.Kind(), err)
+	if err := a.prepareInstance(mode, c); err != nil {
+		a.endContext(endNotActivated)
+		a.dropMemory()
+		if a.shard.ctx.Err() != nil {
+			return a.shard.notOwner() // the next owner activates the actor
 		}
+		return notActivated(a.self.Kind(), err)
 	}
 	if a.actor == nil {
 		a.dropMemory()
-		return notActivated(a.self.Kind(), errors.New("a condition of a process was abandoned"))
+		return notActivated(a.self.Kind(), errors.New("a condition of a process was abandoned, or has replaced the state"))
+	}
+	return nil
+}
+
+// prepareInstance notes where a new instance keeps its state, and runs OnActivate.
+func (a *activation) prepareInstance(mode hookEffects, c *call) error {
+	if d := a.durable; d != nil {
+		d.holders = 0
+		d.isShared = false
+	}
+	if err := a.checkStateField(); err != nil {
+		return connect.Errorf(connect.CodeFailedPrecondition, "%v", err)
+	}
+
+	if instance, ok := a.actor.(activator); ok {
+		return a.runHook(hook{"OnActivate", instance.OnActivate, journal.ByActivation}, mode, c)
 	}
 	return nil
 }
@@ -99,17 +114,21 @@ func (a *activation) activationPanicked(recovered any) *rpc.Failure {
 
 // deactivate runs OnPassivate and removes the instance of the actor.
 func (a *activation) deactivate() {
-	if s := a.suspendStamp(); s != nil {
-		defer a.rareFields().stamp.Store(s) // a call may keep the activation in memory
-	}
+	suspended := a.suspendStamp()
+	hasChanged := false
+	defer func() {
+		if suspended != nil {
+			a.rareFields().stamp.Store(suspended) // a call may keep the activation in memory
+		}
+		if hasChanged {
+			a.endStamp()
+		}
+	}()
 	defer a.dropMemory()
 	a.endContext(a.departureEnd())
 
-	if a.durable != nil {
-		a.durable.warnOfSplitHook()
-	}
 	a.undoReadsForHook()
-	a.runPassivator(storeEffects, nil)
+	hasChanged = a.runPassivator(storeEffects, nil)
 }
 
 // passivateIfIdle passivates the actor if it was last used before the given time of the coarse

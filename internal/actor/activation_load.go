@@ -159,6 +159,7 @@ func (a *activation) dropInstance() {
 	if d == nil || d.state == nil {
 		return
 	}
+	d.base = d.latestState() // without a change of a hook that the turn would have stored, so that the next hook makes it again
 	d.state = a.shard.kind.newState()
 	if err := d.rollback(); err != nil {
 		a.dropMemory()

@@ -17,6 +17,8 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor/carry"
 	"github.com/cajun-go/cajun/internal/actor/emptymaps"
+	"github.com/cajun-go/cajun/internal/actor/sharing"
+	"github.com/cajun-go/cajun/internal/actor/statefield"
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -50,6 +52,9 @@ type Hosted struct {
 	maps func() *emptymaps.Layout
 	// carrier passes the readers of topics to the successor of an instance.
 	carrier carry.Carrier
+	// sharing searches the states, and stateFields checks that the instances keep them. Both are nil for kinds without state.
+	sharing     func() *sharing.Finder
+	stateFields *statefield.Checker
 	// handlerReplay is nil unless a test runs the handlers twice.
 	handlerReplay *HandlerReplay
 	// hasWriteBehind is true if a method has the option store_within.

@@ -20,6 +20,8 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor/admission"
 	"github.com/cajun-go/cajun/internal/actor/emptymaps"
+	"github.com/cajun-go/cajun/internal/actor/sharing"
+	"github.com/cajun-go/cajun/internal/actor/statefield"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -194,6 +196,8 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 		k.canNest = sync.OnceValue(func() bool {
 			return isRecursive(state().Descriptor(), make(map[protoreflect.FullName]bool))
 		})
+		k.sharing = sync.OnceValue(func() *sharing.Finder { return sharing.NewFinder(k.newState()) })
+		k.stateFields = statefield.NewChecker(k.newState())
 	}
 
 	k.features = sync.OnceValue(k.listFeatures)
@@ -271,6 +275,8 @@ type hostedMethod struct {
 	metrics *telemetry.MethodCounters
 	// mayBeInvalid reports whether protobuf can refuse to encode a reply, because of its type.
 	mayBeInvalid func() bool
+	// replyCycles searches the replies. It returns nil if their type cannot have a cycle.
+	replyCycles func() *sharing.Finder
 	// hasRows is true if the kind has collections.
 	hasRows bool
 	// read is the bit of a method whose turns need not compare a large state, or 0.
@@ -290,6 +296,12 @@ func newHostedMethod(h Handler) *hostedMethod {
 		Handler: h, inline: inlinePolicy{limit: int32(runtime.GOMAXPROCS(0)), origin: time.Now()},
 		mayBeInvalid: sync.OnceValue(func() bool {
 			return canBeInvalid(h.spec.Reply().Descriptor(), make(map[protoreflect.FullName]bool))
+		}),
+		replyCycles: sync.OnceValue(func() *sharing.Finder {
+			if !isRecursive(h.spec.Reply().Descriptor(), make(map[protoreflect.FullName]bool)) {
+				return nil
+			}
+			return sharing.NewFinder(h.spec.Reply().New().Interface())
 		}),
 	}
 	if p, ok := h.code.(*processCode); ok {

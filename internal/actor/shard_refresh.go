@@ -185,6 +185,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	if a.actor == nil {
 		defer a.leaveUnlessUsed()
 	}
+	found := a.durable.latestState()
 	// An actor without a state may have been deleted. Its activation could create it again.
 	if p.activates && a.actor == nil && a.durable.hasState() {
 		fail = a.activate(nil)
@@ -205,6 +206,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	}
 	d.participant.Lock()
 	current := bytes.Equal(d.journal.StateAfter(&w), d.journal.State()) && d.journal.IsIndexed()
+	current = current && bytes.Equal(found, d.journal.Latest()) // a change by OnActivate counts, although it is stored already
 	w.Rows = a.shard.kind.collections.PlanWithout(p.drops, d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
 	d.participant.Unlock()
 	if current && w.Rows == nil && !(p.renews && d.hasState()) {

@@ -171,7 +171,7 @@ func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
 	e.previewTasks = append(e.previewTasks, previewed)
 }
 
-// adoptHook makes the messages and timers of a hook a part of the turn for which the actor is activated, or its instance is
+// adoptHook makes the effects of a hook a part of the turn for which the actor is activated, or its instance is
 // replaced. A person does not see those of a replacement, because they depend on earlier undos and not on the call.
 func (c *call) adoptHook(hook *effects, replaces bool) {
 	e := c.turn.effects()
@@ -181,9 +181,7 @@ func (c *call) adoptHook(hook *effects, replaces bool) {
 	e.reserved = append(e.reserved, hook.reserved...)
 	e.outbox = append(e.outbox, hook.outbox...)
 	e.endless = append(e.endless, hook.endless...)
-	if hook.stateOfHook != nil {
-		e.stateOfHook = hook.stateOfHook
-	}
+	e.hasHookChange = e.hasHookChange || hook.hasHookChange
 	e.changes = append(e.changes, hook.changes...)
 	if !replaces {
 		e.previewTasks = hook.previewTasks

@@ -109,8 +109,9 @@ func (c *call) prepareHandler() *rpc.Failure {
 	if fail == nil {
 		fail = storeFail
 	}
-	if fail == nil && a.actor == nil {
-		fail = rpc.Unavailable("the actor was reloaded, because a condition of a process was abandoned: call again")
+	isUnfit := a.actor == nil || (a.durable != nil && a.durable.fit != fits)
+	if fail == nil && isUnfit {
+		fail = rpc.Unavailable("the actor was reloaded, because a condition of a process was abandoned, or has changed the state: call again")
 	}
 	if fail != nil {
 		if e, _ := c.turn.end(); e != nil { // those of hooks
@@ -341,11 +342,15 @@ func (c *call) handle() (r rpc.Result) {
 		reply, err = c.invokeHere(ctx)
 	}
 
-	switch {
-	case c.guard.isAbandoned():
+	if c.guard.isAbandoned() {
 		return r
+	}
+	replaced := c.refuseReplacedState()
+	switch {
 	case err != nil:
 		return rpc.Failed(c.handlerFailure(err))
+	case replaced != nil:
+		return rpc.Failed(replaced)
 	case events != nil && !events.IsFilled():
 		return rpc.Failed(rpc.Unstorable(connect.CodeInternal, "an inbound interceptor returned no error, although there is no "+
 			"stream of %s: return what next returned, or an error", c.method.spec.Path()))
@@ -423,6 +428,10 @@ func (c *call) takeReply(reply proto.Message) rpc.Result {
 	if m := reply.ProtoReflect(); m.Type() != spec.Reply() {
 		return rpc.Failed(rpc.Unstorable(connect.CodeInternal, "an inbound interceptor returned a %s, which is not a reply of %s: "+
 			"return what next returned, or an error", m.Descriptor().FullName(), spec.Path()))
+	}
+
+	if f := c.method.replyCycles(); f != nil && f.HasCycle(reply) { // it may be a part of the state, which is searched later
+		return rpc.Failed(rpc.Unstorable(connect.CodeInternal, "the reply of %s cannot be encoded: %v", spec.Path(), errCycle))
 	}
 
 	size := proto.Size(reply)

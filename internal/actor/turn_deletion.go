@@ -7,6 +7,8 @@ import (
 	"errors"
 	"slices"
 
+	"connectrpc.com/connect/v2"
+
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/commit/collection"
@@ -124,13 +126,26 @@ func (d *durable) addDeletion(w *journal.Write, keep storedtask.Keep) *rpc.Failu
 
 // deleteForHandler is addDeletion for a handler that has asked for it, and has returned nil.
 func (d *durable) deleteForHandler(w *journal.Write, asked deletion) *rpc.Failure {
-	if now := d.presentState(); len(now) > 0 && !bytes.Equal(now, asked.state) {
-		d.activation.warnOfLoss("a handler has changed the state after Self.Delete; the change is dropped: to begin anew, send the actor a message")
+	if d.isChangedAfter(asked) {
+		return rpc.Unstorable(connect.CodeFailedPrecondition, "the turn is undone, because its handler has changed the state after "+
+			"Self.Delete: to begin anew, send the actor a message, or clear the state with proto.Reset instead of deleting the actor")
 	}
 	if fail := d.addDeletion(w, storedtask.KeepAccepted); fail != nil {
 		return rpc.Unstorable(fail.Code, "%s", fail.Message)
 	}
 	return nil
+}
+
+// isChangedAfter reports whether the state has got values after Self.Delete, which the deletion would drop. A handler may clear it.
+func (d *durable) isChangedAfter(asked deletion) bool {
+	if d.state == nil {
+		return false
+	}
+	now, _, err := d.encode()
+	if err != nil {
+		return asked.state != nil
+	}
+	return len(now) > 0 && !bytes.Equal(now, asked.state)
 }
 
 // deleteForOperator answers a link.TaskDelete. The write contains the reply.

@@ -52,9 +52,12 @@ type effects struct {
 	hasActivated bool
 	// hasReplaced is true if they contain those of both hooks, because the instance was replaced under a lock.
 	hasReplaced bool
-	// stateOfHook is nil, or the state that is stored with those of OnActivate.
-	stateOfHook []byte
+	// hasHookChange is true if a hook has changed the state. durable.base has that change, but it is stored only with these effects.
+	hasHookChange bool
 }
+
+// changesStateInHook returns hasHookChange. e may be nil.
+func (e *effects) changesStateInHook() bool { return e != nil && e.hasHookChange }
 
 // effects returns the effects of the turn, or nil after its end.
 func (t *Turn) effects() *effects {
@@ -204,7 +207,7 @@ func (c *call) runAfterCommit() {
 // awaitCommit makes the effects of the turn, which may be nil, wait for the commit of its write. The functions of AfterCommit wait, too,
 // if the handler has succeeded.
 func (c *call) awaitCommit(w *journal.Write, e *effects, succeeded bool) {
-	if w.ChangesItems() || w.Rows.NeedsUpkeep() {
+	if w.ChangesItems() || w.Rows.NeedsUpkeep() || e.changesStateInHook() {
 		changesTasks := e.deletes() || (e != nil && len(e.changes) > 0)
 		w.Wakes = w.Wakes || changesTasks || c.origin == originTimer
 		w.Then(func(err error) {

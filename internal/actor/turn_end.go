@@ -246,9 +246,10 @@ func (d *durable) encodeState(turn *encodedTurn, c *call, e *effects) (changes b
 	switch {
 	case changes:
 		w.Cause = journal.ByHandler
-	case !w.Cause.StoresState() && e != nil && e.stateOfHook != nil:
-		w.Cause = journal.ByHook
+	case !w.Cause.StoresState() && e.changesStateInHook():
+		w.Cause = journal.ByActivation
 	}
+	changes = changes || e.changesStateInHook()
 
 	if d.hasProcesses() {
 		storesNewState := changes || (w.Cause.StoresState() && d.isActivationUnstored())
@@ -259,31 +260,30 @@ func (d *durable) encodeState(turn *encodedTurn, c *call, e *effects) (changes b
 	return changes, unstorable
 }
 
-// stateAfter returns the encoded state after a turn, and whether it has changed. It restores the old state if the method must
-// not change it.
+// stateAfter returns the encoded state after a turn, and whether it has changed. After a failure, the caller has to undo the turn.
 func (d *durable) stateAfter(c *call) (encoded []byte, changed bool, unstorable *rpc.Failure) {
 	if d.uncompared != 0 { // see turn_read.go
 		return d.base, false, nil
 	}
 	a := d.activation
-	after, err := encodeState(d.state)
+	isRead := c.method.spec.Options.NoSideEffects
+	after, isShared, err := d.encode()
+	if isShared && !isRead { // a read finds only what the activation has shared, and each activation would do that again
+		d.isShared = true
+	}
 	if err == nil && bytes.Equal(after, d.base) {
 		return d.base, false, nil
 	}
+	if isRead {
+		return nil, false, readHasChanged(c.method.spec)
+	}
+
 	if err == nil {
 		err = a.shard.kind.checkNesting(after)
 	}
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, false, rpc.Unstorable(connect.CodeInternal, "the actor's state cannot be encoded, and the turn is undone: %v", err)
-	case !c.method.spec.Options.NoSideEffects:
-		a.noteSize(after)
-		return after, true, nil
 	}
-
-	a.shard.node.Logger.Error(forbiddenChange, c.logFields()...)
-	if err := d.rollback(); err != nil {
-		return nil, false, rpc.Unstorable(connect.CodeDataLoss, "the actor's state before the turn cannot be restored: %v", err)
-	}
-	return d.base, false, nil
+	a.noteSize(after)
+	return after, true, nil
 }

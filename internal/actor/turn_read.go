@@ -2,19 +2,29 @@ package actor
 
 import (
 	"strings"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // This file keeps the cost of a read, which is a turn of a method with NO_SIDE_EFFECTS, apart from the size of the state.
 //
-// Each other turn encodes the state to find its changes. A read of a large state does not: it ends with durable.base, whatever its
-// handler has done to the message, and its failure needs no undo. The message is compared before other code of the program can store
-// something from it. So a forbidden change is never stored, but later reads of the actor can see it.
+// Each other turn encodes the state to find its changes, and a read fails if it has made one. A read of a large state does not: it ends with
+// durable.base, whatever its handler has done to the message, and its failure needs no undo. The message is compared before other code of
+// the program can store something from it. So a forbidden change is never stored, but later reads of the actor can see it.
 
 // largeState is the size in bytes from which a state is not compared after each read.
 const largeState = 4 << 10
 
-// forbiddenChange is the log message about a read that has changed the state.
+// forbiddenChange is the log message about a read that has changed a large state.
 const forbiddenChange = "a NO_SIDE_EFFECTS method changed the actor's state; the change is undone"
+
+// readHasChanged returns the failure of a read that has changed the state.
+func readHasChanged(m *rpc.Method) *rpc.Failure {
+	return rpc.Unstorable(connect.CodeFailedPrecondition, "%s has the option NO_SIDE_EFFECTS, but has changed the actor's state, so the "+
+		"turn is undone: change a copy, or remove the option from the method", m.Path())
+}
 
 // methodSet has the bits of some methods of a kind. Methods share a bit if the kind has more than 32 reads.
 type methodSet uint32
@@ -58,5 +68,4 @@ func (d *durable) undoReads() {
 	if err := d.rollback(); err != nil {
 		a.dropMemory()
 	}
-	d.fit = stale // nobody has looked for aliases before these reads, and they may have detached some
 }

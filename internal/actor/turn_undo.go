@@ -3,7 +3,6 @@ package actor
 import (
 	"bytes"
 	"context"
-	"errors"
 	"fmt"
 
 	"google.golang.org/protobuf/proto"
@@ -96,6 +95,7 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 		return nil
 	}
 	d.uncompared = 0
+	d.isShared = false
 	decode := func() error {
 		if !isChanged {
 			return nil
@@ -121,32 +121,70 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 
 // undoAfterError undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
 func (d *durable) undoAfterError() {
-	if d.uncompared != 0 {
+	if d.uncompared != 0 || d.state == nil {
 		return
 	}
-	if err := d.restore(d.base, d.isChanged()); err != nil {
+
+	encoded, isShared, err := d.encode()
+	needsDecoding := err != nil || isShared || !bytes.Equal(encoded, d.base)
+	if err := d.restore(d.base, needsDecoding); err != nil {
 		d.activation.dropMemory()
 	}
 }
 
 // ready makes the instance ready for a handler. c is the call that needs it.
 func (a *activation) ready(c *call) (fail *rpc.Failure) {
+	if a.shard.kind.newState == nil {
+		if a.actor != nil {
+			return nil
+		}
+		return a.activate(c)
+	}
+
 	if d := a.durable; d != nil && d.uncompared != 0 && !d.skipsComparison(c) {
 		d.undoReads()
 	}
-	switch d := a.durable; {
-	case a.actor == nil:
-		fail = a.activate(c)
-	case d == nil || d.state == nil:
-		return nil
-	case d.fit != fits:
-		fail = a.renew(c)
+	if d := a.durable; d != nil && d.isShared {
+		d.endSharing()
+	}
+	if a.actor == nil || a.durable.fit != fits {
+		fail = a.runHooksFor(c)
+	}
+
+	// OnActivate is a turn of its own, unless it belongs to that of c.
+	if d := a.durable; fail == nil && d != nil && d.isShared && !c.takesHook(storeEffects) {
+		d.endSharing()
+		fail = a.runHooksFor(c)
 	}
 
 	if d := a.durable; fail == nil && d != nil && d.skipsComparison(c) {
 		d.uncompared |= c.method.read
 	}
 	return fail
+}
+
+// runHooksFor activates or renews an actor with a state. A transaction that has read the actor before has to run again if the hooks
+// store a change, because it would see two versions.
+func (a *activation) runHooksFor(c *call) (fail *rpc.Failure) {
+	if fail := a.load(); fail != nil {
+		return fail
+	}
+
+	before := a.durable.latestState()
+	if a.actor == nil {
+		fail = a.activate(c)
+	} else {
+		fail = a.renew(c)
+	}
+	if fail != nil || c.transaction == nil {
+		return fail
+	}
+
+	_, hasRead := c.transaction.Relies.Of(a.stateActor())
+	if hasRead && !bytes.Equal(before, a.durable.latestState()) {
+		return retryTransaction("a hook has changed %s after the transaction had read it", a.self.Kind())
+	}
+	return nil
 }
 
 // renew makes the instance fit the state after an undo, for the call c. After a failure, the actor has left memory.
@@ -198,15 +236,11 @@ func (a *activation) tryOnUndo() (ok bool) {
 
 func (a *activation) runOnUndo() error {
 	a.durable.fit = fits
-	hook, ok := a.actor.(undoer)
+	instance, ok := a.actor.(undoer)
 	if !ok {
 		return nil
 	}
-	err := a.runHook(func(ctx context.Context) error { return a.callHook(ctx, "OnUndo", hook.OnUndo) }, dropEffects, nil)
-	if err == nil && a.durable.isChanged() {
-		return errors.New("it has changed the state: change only other fields")
-	}
-	return err
+	return a.runHook(hook{name: "OnUndo", run: instance.OnUndo}, refuseEffects, nil)
 }
 
 // replace gives the actor another instance for the call c. That is a passivation and an activation, except that the streams stay.
@@ -254,7 +288,7 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	return nil
 }
 
-// hasReplaced reports whether the turn contains messages or timers of the hooks of a replacement.
+// hasReplaced reports whether the turn contains effects of the hooks of a replacement.
 func (c *call) hasReplaced() bool {
 	c.turn.mu.Lock()
 	defer c.turn.mu.Unlock()
@@ -265,7 +299,7 @@ func (c *call) hasReplaced() bool {
 func (d *durable) adopt() *rpc.Failure {
 	a := d.activation
 	before := d.base
-	if fail := d.rebase(d.state); fail != nil {
+	if fail := d.rebase(); fail != nil {
 		a.dropMemory()
 		return fail
 	}

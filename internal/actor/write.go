@@ -234,11 +234,6 @@ func (d *durable) mayBeRefused(w *journal.Write, parts []transaction.Part) bool 
 	})
 }
 
-// takesUnique reports whether a state has new values of unique fields.
-func (d *durable) takesUnique(state []byte) bool {
-	return d.takes(func(j *journal.Actor) bool { return j.Takes(state) })
-}
-
 // takes calls isTaken with the locked journal, if the kind has unique fields.
 func (d *durable) takes(isTaken func(*journal.Actor) bool) bool {
 	if d.activation.shard.kind.unique == 0 {

@@ -21,8 +21,11 @@ const (
 	ByRefusal
 	// ByProgress stores how far a process has come.
 	ByProgress
-	// ByHook has the messages and timers of a hook, and what OnActivate has changed with them.
+	// ByHook has the messages and timers of a hook that has not changed the state.
 	ByHook
+	// ByActivation has those of OnActivate with its change of the state, and ByPassivation those of OnPassivate.
+	ByActivation
+	ByPassivation
 	// ByRequest is a call that runs no handler: it stores a message or a timer, or the transaction of another node.
 	ByRequest
 	// ByOperator is the request of an operator.
@@ -42,8 +45,8 @@ type rule struct {
 	isBackground bool
 }
 
-// stateRule says what becomes of the argument of Write.SetState. That state has the defaults of the constructor, and what OnActivate has
-// changed. So a read or a refusal that stored it would bring a deleted actor back.
+// stateRule says what becomes of the argument of Write.SetState. That state has the defaults of the constructor. So a read or a refusal
+// that stored it would bring a deleted actor back.
 type stateRule uint8
 
 const (
@@ -64,16 +67,16 @@ const (
 
 func (c Cause) rule() rule {
 	switch c {
-	case ByHandler, ByPatch:
+	case ByHandler, ByPatch, ByPassivation:
 		return rule{state: createsActor, renewsTTL: true, wakesWatches: true, history: ItsChanges}
-	case ByRead:
+	case ByRead, ByHook:
 		return rule{renewsTTL: true}
 	case ByRefusal:
 		return rule{renewsTTL: true, usesReserve: true}
 	case ByProgress:
 		return rule{renewsTTL: true, wakesWatches: true, usesReserve: true}
-	case ByHook:
-		return rule{state: changesState, renewsTTL: true, history: ItsActivation}
+	case ByActivation:
+		return rule{state: createsActor, renewsTTL: true, wakesWatches: true, history: ItsActivation}
 	case ByRequest:
 		return rule{renewsTTL: true, wakesWatches: true}
 	case ByOperator:

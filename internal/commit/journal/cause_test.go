@@ -7,8 +7,8 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
-// TestOnlyHandlersCreateActors offers a state with each cause: to an actor that is not stored, and to one that is.
-func TestOnlyHandlersCreateActors(t *testing.T) {
+// TestOnlyChangesCreateActors offers a state with each cause: to an actor that is not stored, and to one that is.
+func TestOnlyChangesCreateActors(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		b := newFixture(t)
 		missing := b.load("missing", mine)
@@ -20,10 +20,11 @@ func TestOnlyHandlersCreateActors(t *testing.T) {
 				t.Errorf("cause %d without SetState leaves %q, want the latest state", cause, got)
 			}
 			w.SetState([]byte("new"))
-			if creates := missing.StateAfter(&w) != nil; creates != (cause == journal.ByHandler) {
+			isChange := cause == journal.ByHandler || cause == journal.ByActivation || cause == journal.ByPassivation
+			if creates := missing.StateAfter(&w) != nil; creates != isChange {
 				t.Errorf("cause %d creates an actor: %v", cause, creates)
 			}
-			mayChange := cause == journal.ByHandler || cause == journal.ByHook || cause == journal.ByRefresh || cause == journal.ByNewTTL
+			mayChange := isChange || cause == journal.ByRefresh || cause == journal.ByNewTTL
 			if changes := string(stored.StateAfter(&w)) == "new"; changes != mayChange {
 				t.Errorf("cause %d changes the state: %v", cause, changes)
 			}

@@ -46,10 +46,12 @@ func TestMessagesOfActivationAreStoredWithItsChange(t *testing.T) {
 		})
 		run(t, name+" of no actor", 1, func(w *world) {
 			w.onActivate["ann"] = once(tell("welcomes", add(1)))
-			w.glance("ann", isRefused)
-			w.wantWarning("no handler has stored its change")
-			if n, err := seamsv1cajun.CellsByValue(w.Node(0)).Is(1).Count(w.ctx); err != nil || n != 1 {
-				w.t.Errorf("a query counts %d actors (%v), want only the receiver", n, err)
+			for range 3 {
+				w.glance("ann", isRefused)
+			}
+			w.want("welcomes", 1, "")
+			if n, err := seamsv1cajun.CellsByValue(w.Node(0)).Is(1).Count(w.ctx); err != nil || n != 2 {
+				w.t.Errorf("a query counts %d actors (%v), want the sender and the receiver", n, err)
 			}
 		})
 	}

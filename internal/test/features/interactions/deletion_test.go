@@ -87,8 +87,11 @@ func TestWritesAfterDelete(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		w.wantError(w.try(w.ctx, "a", remove, put("x")), "the row is not stored")
 		w.wantError(w.try(w.ctx, "a", remove, later(add(1))), "the timer is not stored")
-		w.do("a", remove, add(1), tell("a", note("anew")))
-		w.wantWarning("has changed the state after Self.Delete")
+		w.do("a", add(5))
+		w.wantError(w.try(w.ctx, "a", remove, add(1), tell("a", note("wrong"))), "has changed the state after Self.Delete")
+		w.wantError(w.try(w.ctx, "b", call("a", remove, add(1))), "has changed the state after Self.Delete")
+		w.want("a", 5, "")
+		w.do("a", add(1), remove, add(-6), tell("a", note("anew"))) // to clear the state is no loss
 		w.want("a", 0, "anew")
 	})
 }

@@ -95,20 +95,35 @@ func TestHookPublishes(t *testing.T) {
 	})
 }
 
-func TestDroppedWritesOfHooksAreLogged(t *testing.T) {
+func TestOnPassivateTakesNoDeletionBack(t *testing.T) {
 	run(t, "", 1, func(w *world) {
-		w.onPassivate["a"], w.onPassivate["b"], w.onUndo["c"] = add(7), later(add(1)), tell("d")
-		w.do("a", leave)
-		w.do("b", remove)
-		w.wantError(w.try(w.ctx, "c", add(1), fail), "planned")
-		w.do("c")
-		w.wantWarning("OnPassivate has changed the state")
+		w.onPassivate["a"] = all(add(7), later(add(1)), tell("log", note("left")))
+		w.do("a", add(1), note("secret"))
+		w.do("a", remove)
+		time.Sleep(2 * time.Second)
+		w.want("a", 0, "")
+		w.want("log", 0, "left")
+		w.wantWarning("OnPassivate has changed the state of a deleted actor")
 		w.wantWarning("OnPassivate has set a timer")
-		w.wantWarning("OnUndo has sent a message")
 	})
 }
 
-func TestOnlyWritersStoreActivation(t *testing.T) {
+func TestOnUndoHasNoEffects(t *testing.T) {
+	for reason, effect := range map[string]handler{"has sent a message": tell("b", add(1)), "has changed the state": add(10), "field state": replaceState} {
+		run(t, reason, 1, func(w *world) {
+			w.onUndo["a"], w.onPassivate["a"] = effect, note(".")
+			w.wantError(w.try(w.ctx, "a", add(1), fail), "planned")
+			w.wantError(w.try(w.ctx, "a"), reason)
+			time.Sleep(time.Second)
+			w.want("b", 0, "")
+			if got, err := w.cell("a").Get(w.ctx, w.script(nil)); err != nil || got.GetValue() != 0 {
+				w.t.Errorf("the actor has %v, %v", got, err)
+			}
+		})
+	}
+}
+
+func TestOnlyWritersStoreDefaults(t *testing.T) {
 	get := func(ctx context.Context, w *world, key string, steps ...handler) error {
 		return errOf(w.cell(key).Get(ctx, w.script(all(steps...))))
 	}
@@ -124,7 +139,11 @@ func TestOnlyWritersStoreActivation(t *testing.T) {
 		},
 	} {
 		run(t, name, 1, func(w *world) {
-			w.onActivate["ann"] = func(_ context.Context, c *cell) error { c.state.Value = 9; return nil }
+			w.onConstruct = func(c *cell) {
+				if c.Key() == "ann" {
+					c.state.Value = 9
+				}
+			}
 			w.onPassivate["ann"] = tell("bob")
 			wantListed := func(want bool) {
 				if n, err := seamsv1cajun.CellsByValue(w.Node(0)).Is(9).Count(w.ctx); err != nil || n > 0 != want {

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
@@ -118,12 +119,11 @@ func TestReadDetachesAlias(t *testing.T) {
 
 func TestCajuntestFindsChangeOfReadAtOnce(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		log := new(book)
-		s := open(t, 1, plain, log.option())
+		s := open(t, 1, plain)
 		s.expect("a", "pad:100 count:x", "0")
-		s.read("a", "forbidden sum")
-		if lines := log.lines("a NO_SIDE_EFFECTS method changed"); len(lines) != 1 {
-			t.Errorf("the log has %q", lines)
+		_, err := s.sneak.Call(t.Context(), s.pid("a"), wrapperspb.String("forbidden sum"))
+		if connect.CodeOf(err) != connect.CodeFailedPrecondition {
+			t.Errorf("the read returns %v", err)
 		}
 	})
 }

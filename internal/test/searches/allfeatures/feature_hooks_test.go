@@ -21,12 +21,12 @@ const (
 	wayHookTell way = "Tell of a hook"
 
 	hooksSend    promise = "fields: the messages of hooks are stored, also after a deletion"
-	hookIsWhole  promise = "fields: the messages of OnActivate are stored with its change of an existing state"
+	hookIsWhole  promise = "fields: the messages of OnActivate and OnPassivate are stored with their changes of the state"
 	contextEnds  promise = "fields: the context of an instance ends before its node runs the constructor again"
 	contextLasts promise = "fields: each instance has a context of its own"
 )
 
-// Hooks lets OnActivate and OnPassivate call cells, and send messages.
+// Hooks lets OnActivate and OnPassivate call cells, send messages, and change the state.
 func (catalog) Hooks() feature {
 	return feature{50, []promise{hooksSend, hookIsWhole, contextEnds, contextLasts}, func(w *world, r *rand.Rand) {
 		w.checkContexts()
@@ -47,7 +47,7 @@ func (catalog) Hooks() feature {
 					w.locked(func() { neighbours[r] = neighbour(a) })
 					_ = r.execute(ctx) // a hook that fails would fail the calls of its actor
 					w.locked(func() {
-						if name == "OnActivate" && a.state.GetLast() != 0 && slices.ContainsFunc(r.requests, isSentByHook) {
+						if a.state.GetLast() != 0 { // the other checks take a cell without a run for a deleted one
 							a.state.Greeting, greeted[r] = int64(r.id), true
 						}
 					})
@@ -98,8 +98,6 @@ func (w *world) checkContexts() {
 		})
 	})
 }
-
-func isSentByHook(q *request) bool { return q.way == wayHookTell && q.err == nil }
 
 // checkGreetings checks the state in a commit against the messages of the hooks that have changed it.
 func (w *world) checkGreetings(c state.Commit, now moment, greeted map[*run]bool) {

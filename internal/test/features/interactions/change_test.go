@@ -1,0 +1,258 @@
+package interactions
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
+	"github.com/cajun-go/cajun"
+	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
+)
+
+// These tests check that each change of a state is committed, or that its call fails with the reason.
+
+const replacedState = "the field state of *interactions.cell does not have the state message"
+
+func replaceState(_ context.Context, c *cell) error {
+	c.state = proto.CloneOf(c.state)
+	return nil
+}
+
+func (w *world) get(ctx context.Context, key string, steps ...handler) error {
+	return errOf(w.cell(key).Get(ctx, w.script(all(steps...))))
+}
+
+func (w *world) wantRefusal(err error, text string) {
+	w.t.Helper()
+	w.wantError(err, text)
+	if connect.CodeOf(err) != connect.CodeFailedPrecondition {
+		w.t.Errorf("the code is %v", connect.CodeOf(err))
+	}
+}
+
+// wantStored is want after the loss of all memory. No hook runs before.
+func (w *world) wantStored(key string, value int64, notes string) {
+	w.t.Helper()
+	w.Kill(0)
+	w.Restart(0)
+	w.want(key, value, notes)
+}
+
+func TestReplacedStateFailsItsTurn(t *testing.T) {
+	for sort, replace := range map[string]handler{
+		"clone": replaceState,
+		"empty": func(_ context.Context, c *cell) error { c.state = new(seamsv1.State); return nil },
+		"nil":   func(_ context.Context, c *cell) error { c.state = nil; return nil },
+	} {
+		for name, use := range map[string]func(*world){
+			"handler": func(w *world) { w.wantRefusal(w.try(w.ctx, "a", add(10), tell("a", add(100)), replace), replacedState) },
+			"read":    func(w *world) { w.wantRefusal(w.get(w.ctx, "a", replace), replacedState) },
+			"called actor": func(w *world) {
+				w.wantRefusal(w.try(w.ctx, "b", call("a", add(10)), call("a", replace)), replacedState)
+			},
+			"failed": func(w *world) { w.wantError(w.try(w.ctx, "a", replace, fail), "planned") },
+			"timer":  func(w *world) { w.do("a", later(all(add(10), replace))) },
+			"Turn":   func(w *world) { w.check(w.cell("a").Run(w.ctx, w.script(all(add(10), replace)))) },
+		} {
+			run(t, sort+" in "+name, 1, func(w *world) {
+				w.do("a", add(1))
+				use(w)
+				time.Sleep(2 * time.Second)
+				w.do("a", add(1))
+				w.wantStored("a", 2, "")
+			})
+		}
+	}
+}
+
+func TestReplacedStateFailsItsActivation(t *testing.T) {
+	run(t, "constructor", 1, func(w *world) {
+		w.onConstruct = func(c *cell) { c.state = &seamsv1.State{Value: 5} }
+		w.wantRefusal(w.try(w.ctx, "a", add(1)), replacedState)
+	})
+	run(t, "OnActivate", 1, func(w *world) {
+		w.onActivate["a"] = all(tell("b", add(1)), replaceState)
+		w.wantRefusal(w.try(w.ctx, "a", add(1)), replacedState)
+		time.Sleep(time.Second)
+		w.want("b", 0, "")
+	})
+	run(t, "OnPassivate", 1, func(w *world) {
+		w.onPassivate["a"] = all(replaceState, add(1), tell("b", add(1)))
+		w.do("a", leave)
+		time.Sleep(time.Second)
+		w.wantWarning(replacedState)
+		w.want("b", 0, "")
+	})
+}
+
+func TestConditionReplacesState(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.process = func(p *cajun.Process[*cell]) error {
+			cajun.Wait(p, "two", cajun.NoLimit, func(c *cell) (bool, bool) {
+				if c.state.Value == 1 {
+					c.state = proto.CloneOf(c.state)
+				}
+				return true, c.state.Value == 100
+			})
+			return nil
+		}
+		w.check(w.cell("a").Flow(w.ctx, w.script(nil)))
+		time.Sleep(time.Second)
+		w.do("a", add(1))
+		time.Sleep(time.Second)
+		w.do("a", add(1))
+		w.wantWarning(replacedState)
+		w.wantStored("a", 2, "")
+	})
+}
+
+func TestReadThatChangesFails(t *testing.T) {
+	const reason = "has the option NO_SIDE_EFFECTS, but has changed the actor's state"
+	run(t, "", 1, func(w *world) {
+		w.do("a", add(1))
+		w.wantRefusal(w.get(w.ctx, "a", add(1)), reason)
+		w.wantRefusal(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error { return w.get(ctx, "a", add(1)) }), reason)
+		w.wantError(w.get(w.ctx, "a", add(1), fail), "planned")
+		w.check(w.get(w.ctx, "a", add(1), add(-1)))
+		w.want("a", 1, "")
+	})
+}
+
+// welcome pays a bonus, unless the state says that it has.
+func welcome(ctx context.Context, c *cell) error {
+	if c.state.Notes != "" {
+		return nil
+	}
+	return all(note("welcome"), tell("wallet", add(1)))(ctx, c)
+}
+
+func TestOnActivateCommitsWithItsMessages(t *testing.T) {
+	for name, first := range map[string]func(*world){
+		"read":               func(w *world) { w.check(w.get(w.ctx, "a")) },
+		"inner read":         func(w *world) { w.do("b", read("a")) },
+		"refusal":            func(w *world) { w.wantError(w.try(w.ctx, "a", fail), "planned") },
+		"failed transaction": func(w *world) { w.undone(false, "a", add(1)) },
+		"preview":            func(w *world) { w.undone(true, "a", add(1)) },
+		"refusal in preview": func(w *world) { w.undone(true, "a", fail, add(1)) },
+	} {
+		run(t, name, 1, func(w *world) {
+			w.onActivate["a"] = welcome
+			first(w)
+			w.want("a", 0, "welcome")
+			w.wantStored("a", 0, "welcome")
+			w.Advance(time.Minute)
+			w.want("wallet", 1, "")
+		})
+	}
+}
+
+func TestOnActivateAfterDeletionInTransaction(t *testing.T) {
+	run(t, "read", 1, func(w *world) {
+		w.onActivate["a"] = note("!")
+		w.do("b", call("a", remove), read("a"))
+		w.wantStored("a", 0, "!!")
+	})
+	run(t, "refusal", 1, func(w *world) {
+		w.onActivate["a"] = welcome
+		w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
+			deleted := w.try(ctx, "a", remove)
+			w.wantError(w.try(ctx, "a", fail), "planned")
+			return errors.Join(deleted, w.try(ctx, "a", add(1)))
+		}))
+		w.Advance(time.Minute)
+		w.want("wallet", 2, "")
+	})
+}
+
+func TestUnstorableStateFailsActivation(t *testing.T) {
+	for reason, notes := range map[string]string{"rejected": "invalid", "UTF-8": "\xff", "larger than": strings.Repeat("x", 5<<20)} {
+		run(t, reason, 1, func(w *world) {
+			w.onActivate["a"] = all(note(notes), tell("b", add(1)))
+			err := w.get(w.ctx, "a")
+			w.wantError(err, "could not be activated")
+			w.wantError(err, reason)
+			time.Sleep(time.Second)
+			w.want("b", 0, "")
+		})
+	}
+}
+
+func TestOnPassivateCommits(t *testing.T) {
+	for name, end := range map[string]func(*world){
+		"Passivate": func(w *world) { w.check(w.get(w.ctx, "a", leave)) },
+		"rollback":  func(w *world) { w.wantError(w.try(w.ctx, "a", add(100), fail), "planned"); w.check(w.get(w.ctx, "a")) },
+		"rollback in a transaction": func(w *world) {
+			w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
+				w.check(w.try(ctx, "a", note("x")))
+				w.wantError(w.try(ctx, "a", add(100), fail), "planned")
+				return w.try(ctx, "a", func(_ context.Context, c *cell) error { c.state.Notes = ""; return nil })
+			}))
+		},
+	} {
+		run(t, name, 1, func(w *world) {
+			w.onPassivate["a"] = add(7)
+			end(w)
+			time.Sleep(time.Second)
+			w.wantStored("a", 7, "")
+		})
+	}
+	run(t, "error", 1, func(w *world) {
+		w.onPassivate["a"] = all(add(7), fail)
+		w.do("a", add(1), leave)
+		time.Sleep(time.Second)
+		w.wantWarning("OnPassivate failed")
+		w.want("a", 1, "")
+	})
+}
+
+func TestChangeOfHookEndsWait(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.onPassivate["a"] = add(1)
+		w.check(w.cell("a").Flow(w.ctx, w.script(tell("log", note("woken")))))
+		time.Sleep(time.Second)
+		w.do("a", leave)
+		time.Sleep(time.Second)
+		w.want("log", 0, "woken")
+	})
+}
+
+func TestChangeOfHookWakesWatch(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		w.onPassivate["a"] = add(1)
+		ctx, cancel := context.WithTimeout(w.ctx, time.Second)
+		defer cancel()
+		var seen []int64
+		for s, err := range cajun.Watch(ctx, w.cell("a").Get, w.script(nil)) {
+			seen = append(seen, s.GetValue())
+			if err != nil || len(seen) == 2 {
+				break
+			}
+			time.Sleep(10 * time.Millisecond)
+			w.check(w.get(w.ctx, "a", leave))
+		}
+		if fmt.Sprint(seen) != "[0 1]" {
+			w.t.Errorf("the watch has shown %v", seen)
+		}
+	})
+}
+
+// TestHookOutdatesEarlierRead has a refusal in a transaction, after which OnPassivate commits a change of what the transaction has read.
+func TestHookOutdatesEarlierRead(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		var first, second int
+		w.onPassivate["a"] = welcome
+		w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
+			_ = w.try(ctx, "a", func(_ context.Context, c *cell) error { first = len(c.state.Notes); return errPlanned })
+			return w.try(ctx, "a", func(_ context.Context, c *cell) error { second = len(c.state.Notes); return nil }, add(1))
+		}))
+		if first != second {
+			w.t.Errorf("one run has seen notes of %d and %d bytes", first, second)
+		}
+	})
+}
