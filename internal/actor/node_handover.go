@@ -52,8 +52,8 @@ type handovers struct {
 
 	mu sync.Mutex
 	// byShard has an entry for each shard of the hosted kinds that was served, or had buffered calls.
-	byShard      map[state.Shard]*handover
-	calls int
+	byShard map[state.Shard]*handover
+	calls   int
 	// active counts the shards with a goroutine.
 	active int
 	// dropped counts the calls that no warning has reported yet.

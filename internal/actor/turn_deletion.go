@@ -208,7 +208,7 @@ const DeleteAlone = "alone"
 // endCleared releases the numbers of the deleted dead letters after the commit, and ends the processes.
 func (a *activation) endCleared(del storedtask.Cleared) {
 	for _, r := range del.Numbers {
-		a.shard.outbox.Sequencer.Finish(r.To, r.Sequence)
+		a.shard.outbox.ForgetDeadLetter(a.self.key, r)
 	}
 	a.shard.processes.End(a.self.key, errDeleted, del.Processes...)
 	if del.Unhandled > 0 {
