@@ -2,10 +2,11 @@ package brokerlink
 
 import (
 	"bytes"
+	"crypto/ed25519"
+	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
-	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -82,13 +83,33 @@ func TestBrokerRestarts(t *testing.T) {
 	eventually(t, "the second frame", func() bool { return atB.frames.Load() == 2 })
 }
 
+// selfSigned returns a configuration with a certificate for servers and clients, which trusts only that certificate.
+func selfSigned(t *testing.T) *tls.Config {
+	t.Helper()
+	const name = "node.example.com"
+	public, private, err := ed25519.GenerateKey(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	template := &x509.Certificate{DNSNames: []string{name}, NotAfter: time.Now().Add(time.Hour),
+		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth}}
+	der, err := x509.CreateCertificate(rand.Reader, template, template, public, private)
+	if err != nil {
+		t.Fatal(err)
+	}
+	certificate, err := x509.ParseCertificate(der)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	roots := x509.NewCertPool()
+	roots.AddCert(certificate)
+	return &tls.Config{Certificates: []tls.Certificate{{Certificate: [][]byte{der}, PrivateKey: private}}, RootCAs: roots, ServerName: name}
+}
+
 // TestTLS checks that the broker cannot read frames if the nodes use TLS.
 func TestTLS(t *testing.T) {
-	server := httptest.NewTLSServer(nil) // for its certificate
-	defer server.Close()
-	roots := x509.NewCertPool()
-	roots.AddCert(server.Certificate())
-	secure := &tls.Config{Certificates: server.TLS.Certificates, RootCAs: roots, ServerName: "example.com"}
+	secure := selfSigned(t)
 	broker := newMemory(later)
 	secret := []byte("the secret payload")
 	var sent, leaked atomic.Bool

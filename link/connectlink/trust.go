@@ -16,7 +16,7 @@ import (
 // This file makes both ends of a connection with TLS verify each other. A stream carries calls in both directions, so the node that was
 // dialed needs as much trust as the one that dials.
 
-// errUnverified is wrapped by the errors for configurations that would accept a peer from outside the cluster.
+// errUnverified is wrapped by the errors for configurations with which nodes cannot verify each other.
 var errUnverified = errors.New("connectlink: Config.TLS (cajun.WithTLS) cannot tell the nodes of the cluster from other programs")
 
 // verifyingClients returns a copy of cfg.TLS that verifies the nodes that dial. So do the results of its GetConfigForClient.
@@ -65,10 +65,30 @@ func requireClients(c *tls.Config, cfg *link.Config) (*tls.Config, error) {
 		}
 		own.ClientCAs = roots
 	}
-	if !cfg.Insecure {
-		own.ClientAuth = tls.RequireAndVerifyClientCert
+	if cfg.Insecure {
+		return own, nil
 	}
+
+	// A configuration that was written only for a server would let the node start, and then fail each dial.
+	dialsWithCertificates := c.GetClientCertificate == nil && cfg.TLS.GetClientCertificate == nil && len(c.Certificates) > 0
+	if !asksForAuthorities && dialsWithCertificates && !slices.ContainsFunc(c.Certificates, allowsClients) {
+		return nil, fmt.Errorf("%w: its certificate lacks the extended key usage clientAuth, so other nodes would refuse it when this "+
+			"node dials: issue one for serverAuth and clientAuth, see docs/tls.md", errUnverified)
+	}
+	own.ClientAuth = tls.RequireAndVerifyClientCert
 	return own, nil
+}
+
+// allowsClients reports false if the extended key usages of a certificate exclude clients. The handshake reports other faults.
+func allowsClients(c tls.Certificate) bool {
+	if len(c.Certificate) == 0 {
+		return true
+	}
+	leaf, err := x509.ParseCertificate(c.Certificate[0])
+	if err != nil || len(leaf.ExtKeyUsage) == 0 {
+		return true
+	}
+	return slices.Contains(leaf.ExtKeyUsage, x509.ExtKeyUsageClientAuth) || slices.Contains(leaf.ExtKeyUsage, x509.ExtKeyUsageAny)
 }
 
 // checkServersAreVerified returns an error if the configuration of a dial accepts any server.

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	"errors"
+	"net/http/httptest"
 	"sync/atomic"
 	"testing"
 
@@ -104,6 +105,9 @@ func TestOpenRefusesTLSThatTrustsOthers(t *testing.T) {
 		"InsecureSkipVerify":           {config: &tls.Config{Certificates: own, RootCAs: roots, InsecureSkipVerify: true}},
 		"InsecureSkipVerify, a client": {config: &tls.Config{Certificates: own, InsecureSkipVerify: true}, clientOnly: true},
 	}
+	web := httptest.NewTLSServer(nil)
+	defer web.Close()
+	tests["a certificate only for servers"] = test{config: &tls.Config{Certificates: web.TLS.Certificates, RootCAs: roots}}
 	if system, err := x509.SystemCertPool(); err == nil && !system.Equal(x509.NewCertPool()) {
 		tests["the system's authorities"] = test{config: &tls.Config{Certificates: own, RootCAs: system}}
 	}
