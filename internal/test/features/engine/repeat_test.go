@@ -2,6 +2,7 @@ package engine_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -60,6 +61,40 @@ func TestKeyMatchesRequestInEachEncoding(t *testing.T) {
 
 		_, err := put.Call(ctx, cajun.NewPid(w.Node(0), kind, "a"), newEvent(t, "milk", "tea"))
 		wantRefusal(t, err, connect.CodeInvalidArgument, "another request", "has taken effect")
+	})
+}
+
+// TestNestedCallKeepsItsID lets a handler fail after a call whose request it builds anew in each attempt. Outside systems deduplicate by
+// the ID of that call.
+func TestNestedCallKeepsItsID(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		ids := map[string]int{}
+		kind := &cajun.Kind{Name: "probe.v1.Inbox", Shards: 1, Delivery: guarantee.ExactlyOnce}
+		put := cajun.NewMethod[*anypb.Any, *probev1.EchoReply](kind, "Put", cajun.MethodOptions{})
+		w := newWorld(t, 1, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+			cajun.Handle(put, func(_ *cajun.Self, ctx context.Context, _ *anypb.Any) (*probev1.EchoReply, error) {
+				call, _ := cajun.CallFrom(ctx)
+				ids[call.ID]++
+				return &probev1.EchoReply{}, nil
+			})))
+
+		attempts := 0
+		w.on("put", func(ctx context.Context, self *cajun.Self) error {
+			_, err := put.Call(ctx, cajun.NewPid(self, kind, "a"), newEvent(t, "tea"))
+			attempts++
+			if err == nil && attempts < 4 {
+				return errors.New("not yet")
+			}
+			return err
+		})
+		if err := counterFrom(w.Node(0), "a").NoteSure(testContext(t), &probev1.AddRequest{Script: "put"}); err != nil {
+			t.Fatal(err)
+		}
+		during(time.Minute)
+		if attempts != 4 || len(ids) != 1 {
+			t.Errorf("%d attempts have made calls with the IDs %v", attempts, ids)
+		}
 	})
 }
 
