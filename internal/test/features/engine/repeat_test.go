@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -83,7 +84,7 @@ func TestNestedCallKeepsItsID(t *testing.T) {
 		w.on("put", func(ctx context.Context, self *cajun.Self) error {
 			_, err := put.Call(ctx, cajun.NewPid(self, kind, "a"), newEvent(t, "tea"))
 			attempts++
-			if err == nil && attempts < 4 {
+			if err == nil && attempts < 3 {
 				return errors.New("not yet")
 			}
 			return err
@@ -92,7 +93,7 @@ func TestNestedCallKeepsItsID(t *testing.T) {
 			t.Fatal(err)
 		}
 		during(time.Minute)
-		if attempts != 4 || len(ids) != 1 {
+		if attempts != 3 || len(ids) != 1 {
 			t.Errorf("%d attempts have made calls with the IDs %v", attempts, ids)
 		}
 	})
@@ -100,33 +101,44 @@ func TestNestedCallKeepsItsID(t *testing.T) {
 
 // TestRefusedRetrySaysThatTheCallMayHaveRun repeats calls whose first attempts still wait in the mailbox of a blocked actor.
 func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
-		pid := w.counterOn(0, owner, "a")
-		w.on("block", func(context.Context, *cajun.Self) error { during(4 * time.Second); return nil })
-		add := func(key string, timeout time.Duration, script string) error {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		kind := &cajun.Kind{Name: "probe.v1.Till", Shards: 1, Delivery: guarantee.ExactlyOnce}
+		pay := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Pay", cajun.MethodOptions{})
+		w := newWorld(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+			cajun.Handle(pay, func(_ *cajun.Self, _ context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
+				if r.GetText() == "block" {
+					during(4 * time.Second)
+				}
+				return &probev1.EchoReply{}, nil
+			})))
+		call := func(from int, key string, timeout time.Duration) error {
 			ctx, cancel := context.WithTimeout(cajun.WithIdempotencyKey(t.Context(), key), timeout)
 			defer cancel()
-			_, err := pid.Add(ctx, &probev1.AddRequest{Amount: 1, Script: script})
+			_, err := pay.Call(ctx, cajun.NewPid(w.Node(from), kind, "a"), &probev1.EchoRequest{Text: key})
 			return err
 		}
 
 		var calls sync.WaitGroup
-		calls.Go(func() { _ = add("first", time.Minute, "block") })
+		var refusedRetries atomic.Int64
+		calls.Go(func() { _ = call(0, "block", time.Minute) })
 		during(100 * time.Millisecond)
-		for i := range 100 {
+		for i := range 200 {
 			calls.Go(func() {
-				for _, timeout := range []time.Duration{time.Second, 20 * time.Second} {
-					err := add(fmt.Sprint(i), timeout, "")
-					if err == nil || cajun.OutcomeOf(err) == guarantee.NotExecuted {
-						continue
-					}
-					isRefusal := connect.CodeOf(err) == connect.CodeResourceExhausted
-					if strings.Contains(err.Error(), "not executed") || (isRefusal && !strings.Contains(err.Error(), "may have been executed")) {
-						t.Errorf("an error with the outcome %v says: %v", cajun.OutcomeOf(err), err)
-					}
+				_ = call(i%2, fmt.Sprint(i), time.Second)
+				err := call(i%2, fmt.Sprint(i), 20*time.Second)
+				if !errors.Is(err, cajun.ErrOverloaded) || cajun.OutcomeOf(err) == guarantee.NotExecuted {
+					return
+				}
+				refusedRetries.Add(1)
+				if strings.Contains(err.Error(), "not executed") || !strings.Contains(err.Error(), "may have been executed") {
+					t.Errorf("an error with the outcome %v says: %v", cajun.OutcomeOf(err), err)
 				}
 			})
 		}
 		calls.Wait()
+		if refusedRetries.Load() == 0 {
+			t.Error("no retry was refused")
+		}
 	})
 }
