@@ -145,7 +145,7 @@ func TestDrainWaitsForPausedCall(t *testing.T) {
 		w.check(w.Node(0).Drain(w.ctx))
 		w.Restart(0)
 		time.Sleep(time.Second)
-		w.want("log", 0, "left")
+		w.want("log", 0, "leftleft") // one instance leaves after the rollback of the paused call, and one for the drain
 	})
 }
 

@@ -62,8 +62,8 @@ func (p pidTell) Tell(ctx context.Context, r *text) error {
 
 func TestRehearsalRunsHandlersTwice(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s := open(t, 2, plain, cajuntest.WithUndo())
-		s.expect("a", "x sum", "2") // the sum lacks OnUndo
+		s := openKind(t, declaring(t, keep), 2, func(*mending) {}, cajuntest.WithUndo())
+		s.expect("a", "x sum", "2") // OnUndo leaves the sum as it is
 		s.expect("a", "call:b:x tell:c:x", "map[x:1]")
 		s.Advance(time.Second)
 		s.expect("b", "sum", "2")
@@ -86,7 +86,7 @@ func TestRehearsalSparesActorsWithoutState(t *testing.T) {
 
 func TestRehearsalDoesNotMultiplyNestedCalls(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		s := open(t, 2, plain, cajuntest.WithUndo())
+		s := openKind(t, declaring(t, keep), 2, func(*mending) {}, cajuntest.WithUndo())
 		s.expect("a", "call:b:"+strings.Repeat("call:c:x,", 60), "map[]")
 		s.expect("c", "", "map[x:60]")
 		s.expect("c", "sum", "120")
