@@ -284,8 +284,8 @@ func (a *summing) Statement(context.Context, *bankv1.StatementRequest) (*bankv1.
 	return &bankv1.StatementResponse{Account: &bankv1.AccountState{Cents: a.sum}}, nil
 }
 
-// This actor keeps the sum of its money and its interest in a Go field outside its state. Without this method, the sum would include a
-// deposit that was rolled back:
+// This actor keeps the sum of its money and its interest in a Go field outside its state. With the option UNDO_KEEP, it needs this
+// method, or the sum would include a deposit that was rolled back:
 //
 //	func (a *summing) OnUndo(context.Context) error {
 //		a.computeSum()

@@ -3,8 +3,8 @@ package cajuntest
 import "github.com/cajun-go/cajun"
 
 // WithUndo returns an option for Start that runs each handler twice, with a rollback in between. Ordinary tests then find code that a
-// rollback breaks: a field that is derived from the state without a [cajun.Undoer], a pointer into the state that the node cannot detect,
-// or a side effect that is not idempotent.
+// rollback breaks: a side effect that is not idempotent, a Go field that has to survive a rollback, or with UNDO_KEEP, a field that the
+// [cajun.Undoer] does not repair.
 //
 // Only the second attempt counts, with its calls, messages, timers and events. However, a call that does not use the handler's context,
 // such as one with Self.Context(), takes effect twice. A called handler is rolled back and retried together with the handler that

@@ -43,7 +43,7 @@ func (s *Shard) Call(ctx context.Context, o *rpc.Call, events *stream.Reader) rp
 	}
 	c.turn.deadline = o.Deadline
 
-	s.node.checkDelivery(s.kind, c)
+	s.node.checkDelivery(c)
 	if o.Transaction == nil && !o.IsOneWay() {
 		if fail := s.refuseOnArrival(o.Key, c); fail != nil {
 			return rpc.Failed(fail)
@@ -189,7 +189,7 @@ func (sys *System) Accept(from Peer, r *link.Request, now time.Time) *rpc.Failur
 	if fail != nil {
 		return fail
 	}
-	sys.checkDelivery(to.host, c)
+	sys.checkDelivery(c)
 	if c.transaction != nil {
 		isComplete := sys.transactions.Complete(c.transaction, from.Session())
 		if !isComplete {

@@ -112,7 +112,7 @@ func (sys *System) acceptOneWay(s *Shard, to *callee, session string, r *link.Re
 	if fail != nil {
 		return fail
 	}
-	sys.checkDelivery(to.host, c)
+	sys.checkDelivery(c)
 
 	isFull, fail := sys.keepOneWay(s, state.Shard{Kind: r.Kind, Number: r.Shard}, r.Epoch, r.Key, c, sys.noRoomForExcess)
 	if isFull {

@@ -282,11 +282,9 @@ type hostedMethod struct {
 	// read is the bit of a method whose turns need not compare a large state, or 0.
 	read  methodSet
 	queue queue.Method
-	// level is the delivery guarantee of the method on this node. mayLoseMessages is true for a one-way method of a kind with a state
-	// that declares none. isWarnedOf spares later calls the lock of warnedMethods.
-	level           guarantee.Level
-	mayLoseMessages bool
-	isWarnedOf      atomic.Bool
+	// level is the delivery guarantee of the method on this node. isWarnedOf is true after the warning about a call with a lower one.
+	level      guarantee.Level
+	isWarnedOf atomic.Bool
 }
 
 func (m *hostedMethod) newRequest() proto.Message { return m.spec.Request().New().Interface() }

@@ -133,8 +133,6 @@ type node struct {
 	journal *journal.Journal // nil without a state store, and if the node hosts no actors
 	inbound rpc.Invoker      // nil without interceptors
 	paused  atomic.Bool      // see System.Pause
-	// lowDelivery has the methods whose delivery guarantee this node has warned of.
-	lowDelivery warnedMethods
 
 	// gate admits new work. functions is its lane for Atomically, and queries that for queries.
 	gate               *admission.Gate

@@ -28,7 +28,6 @@ It reports these problems:
   - in workflows (processes): duplicate step names, and variables that a step sets for later code
 
 It also gives warnings, hints or advice for:
-  - methods that can change state but declare no delivery guarantee
   - a Go release with known vulnerabilities
   - workflow steps that ignore their idempotency key
   - errors that lose their code in a handler, if the program uses connect-go v1 or gRPC

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"net/http/httptest"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -43,9 +42,7 @@ func TestDoctorComparesStates(t *testing.T) {
 
 func TestDoctor(t *testing.T) {
 	t.Chdir("../../../..")
-	// Tests and benchmarks need actors with the default level.
-	ofTests := regexp.MustCompile(`(?m)^(internal/test|gateway/internal|bench)/\S+ warning: \w+ has no delivery level.*\n  .*\n`)
-	if code, stdout, stderr := run(t, "doctor"); code != 0 || !strings.HasPrefix(ofTests.ReplaceAllString(stdout, ""), "no problems found") || stderr != "" {
+	if code, stdout, stderr := run(t, "doctor"); code != 0 || !strings.HasPrefix(stdout, "no problems found") || stderr != "" {
 		t.Errorf("in this repository: exit code %d, %q, %q", code, stdout, stderr)
 	}
 	t.Chdir(t.TempDir())

@@ -31,14 +31,13 @@ func deliveryComment(a *schema.Actor, m *schema.Method) string {
 	switch level {
 	case guarantee.AtMostOnce:
 		return "Delivery: at most once. The runtime never retries a call that may have been executed." + sideEffects(m) +
-			outsideTransaction(a, m, "A")
+			outsideTransaction(a, m)
 	case guarantee.AtLeastOnce:
 		return "Delivery: at least once. " + retries(m) + " The handler may run several times." + sideEffects(m)
 	case guarantee.ExactlyOnce:
 		return "Delivery: exactly once. " + retries(m) + " " + onlyOneRun(a)
 	}
-	return "Delivery: at most once, unless the node sets another level with [cajun.WithDelivery]." + sideEffects(m) +
-		outsideTransaction(a, m, "At most once, a")
+	return "Delivery: at most once, unless the node sets another level with [cajun.WithDelivery]." + sideEffects(m)
 }
 
 // queueComment returns the text about a method with a queue.
@@ -57,12 +56,12 @@ func queueComment(m *schema.Method) string {
 	return text
 }
 
-// outsideTransaction describes what an at-most-once call costs a handler that makes it. begin begins the sentence.
-func outsideTransaction(a *schema.Actor, m *schema.Method, begin string) string {
+// outsideTransaction describes what an at-most-once call costs a handler that makes it.
+func outsideTransaction(a *schema.Actor, m *schema.Method) string {
 	if a.State == nil || m.NoSideEffects {
 		return ""
 	}
-	return " " + begin + " call from a handler does not belong to that handler's transaction."
+	return " A call from a handler does not belong to that handler's transaction."
 }
 
 func oneWayComment(a *schema.Actor, m *schema.Method, level guarantee.Level) string {
@@ -77,7 +76,7 @@ func oneWayComment(a *schema.Actor, m *schema.Method, level guarantee.Level) str
 		return "Delivery: one-way, exactly once. " + stored + onlyOneRun(a) + " " + handlerFails(m)
 	}
 	return "Delivery: one-way, at most once, unless the node sets another level with [cajun.WithDelivery]. " +
-		"At most once, the message may get lost. At the other levels, the call returns once the message is persisted."
+		"At most once, the message may get lost. At the other levels, and from a handler that can be rolled back, it is a durable message."
 }
 
 // onlyOneRun describes the effects of an exactly-once call whose handler runs several times.

@@ -11,7 +11,6 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
-	"testing/synctest"
 	"time"
 	"unsafe"
 
@@ -266,8 +265,7 @@ func TestTickerAfterPanics(t *testing.T) {
 	})
 }
 
-// TestContextOfLivingInstance checks that the context survives a rollback that keeps the instance, that its calls are not rolled
-// back, and that OnPassivate finds it ended.
+// TestContextOfLivingInstance checks that calls with the context are not rolled back, and that OnPassivate finds it ended.
 func TestContextOfLivingInstance(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
@@ -280,14 +278,6 @@ func TestContextOfLivingInstance(t *testing.T) {
 			return errors.Join(err, errors.New("refused"))
 		})
 
-		// A node that has seen only one instance is in doubt, and would create a new one.
-		w.on("leave", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
-		for range 3 {
-			_, _ = pid.Get(t.Context(), &probev1.GetRequest{Script: "leave"})
-			time.Sleep(time.Millisecond)
-		}
-		synctest.Wait() // the hooks have read w.leaving
-		w.forgetHooks()
 		atHook := make(chan error, 1)
 		w.leaving = func(key string) {
 			if key == "a" {
@@ -301,9 +291,8 @@ func TestContextOfLivingInstance(t *testing.T) {
 			t.Errorf("the called actor has %v, %v; want the sum 7", other, err)
 		}
 
-		_, err = pid.Get(t.Context(), &probev1.GetRequest{})
-		if err != nil || kept.Err() != nil {
-			t.Errorf("after the rollback, a call gets %v, and the context has %v; the hooks are %s", err, kept.Err(), w.hooksOf("a"))
+		if _, err = pid.Get(t.Context(), &probev1.GetRequest{}); err != nil {
+			t.Errorf("after the rollback, a call gets %v; the hooks are %s", err, w.hooksOf("a"))
 		}
 		if receive(t, "OnPassivate", atHook) == nil {
 			t.Error("the context has not ended before OnPassivate")

@@ -100,22 +100,6 @@ func (k *till) call(ctx context.Context, from cajun.Caller, method string) (err 
 	return nil
 }
 
-func TestWarnsOfMessageThatIsNotStored(t *testing.T) {
-	for declared, want := range map[guarantee.Level]int{guarantee.Unspecified: 1, cajun.AtMostOnce: 0} {
-		bubble.Test(t, func(t *testing.T) {
-			k := newTill(declared)
-			log := new(warnings)
-			c := neutral.Start(t, 1, k.host(), log.option())
-
-			if err := k.call(neutral.Context(t), c.Client(), "Tell"); err != nil {
-				t.Fatal(err)
-			}
-			time.Sleep(time.Second) // for messages
-			log.want(t, want, "method=test.Till/Tell", "not stored")
-		})
-	}
-}
-
 // TestWarnsOfCallerWithLowerGuarantee has a caller that lacks the host's WithDelivery, or that has older generated code.
 func TestWarnsOfCallerWithLowerGuarantee(t *testing.T) {
 	tests := map[string]struct {

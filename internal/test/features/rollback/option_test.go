@@ -80,6 +80,20 @@ func TestKeepKeepsAnInstanceWithAliases(t *testing.T) {
 	}
 }
 
+func TestOnlyKeepKeepsTheContextOfAnInstance(t *testing.T) {
+	for undo, wantsEnd := range map[cajunv1.Undo]bool{unset: true, keep: false} {
+		bubble.Test(t, func(t *testing.T) {
+			contexts := make(chan context.Context, 2)
+			s := openKind(t, declaring(t, undo), 1, func(a *mending) { contexts <- a.self.Context() })
+			s.expect("a", "undone fail", "refused")
+			s.expect("a", "", "map[]")
+			if err := (<-contexts).Err(); (err != nil) != wantsEnd {
+				t.Errorf("with %v, the first context has %v after a rollback", undo, err)
+			}
+		})
+	}
+}
+
 func TestKeepNeedsOnUndo(t *testing.T) {
 	kind := declaring(t, keep)
 	kind.Name = "test.Tally"
