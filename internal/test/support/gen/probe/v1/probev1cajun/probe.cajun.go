@@ -348,7 +348,7 @@ type Echo interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns once the message is persisted.
+	// levels, and from a handler that can be rolled back, it is a durable message.
 	Note(context.Context, *probev1.EchoRequest) error
 
 	// NoteSure handles calls of the method probe.v1.Echo.NoteSure.

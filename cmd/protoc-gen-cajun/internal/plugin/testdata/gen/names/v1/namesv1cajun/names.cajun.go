@@ -301,7 +301,7 @@ type Lower interface {
 	//
 	// Delivery: one-way, at most once, unless the node sets another level with
 	// [cajun.WithDelivery]. At most once, the message may get lost. At the other
-	// levels, the call returns once the message is persisted.
+	// levels, and from a handler that can be rolled back, it is a durable message.
 	Error(context.Context, *namesv1.T) error
 
 	// Key handles calls of the method golden.names.v1.lower.Key.
