@@ -206,11 +206,11 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	}
 	d.participant.Lock()
 	current := bytes.Equal(d.journal.StateAfter(&w), d.journal.State()) && d.journal.IsIndexed()
-	current = current && bytes.Equal(found, d.journal.Latest()) // a change by OnActivate counts, although it is stored already
+	hasHookStored := !bytes.Equal(found, d.journal.Latest())
 	w.Rows = a.shard.kind.collections.PlanWithout(p.drops, d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
 	d.participant.Unlock()
 	if current && w.Rows == nil && !(p.renews && d.hasState()) {
-		end(false, nil)
+		end(hasHookStored, nil)
 		return
 	}
 

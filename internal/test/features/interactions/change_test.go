@@ -10,9 +10,12 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
+	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
 )
 
 // These tests check that each change of a state is committed, or that its call fails with the reason.
@@ -181,6 +184,28 @@ func TestUnstorableStateFailsActivation(t *testing.T) {
 			w.want("b", 0, "")
 		})
 	}
+}
+
+// guest takes the first desk when it is activated.
+type guest struct{ state *staffv1.Person }
+
+func (g guest) OnActivate(context.Context) error {
+	g.state.Floor, g.state.Desk = 1, 1
+	return nil
+}
+
+func (guest) Set(context.Context, *staffv1.Person) (*emptypb.Empty, error) { return nil, errPlanned }
+
+func TestOnActivateTakesUniqueValue(t *testing.T) {
+	host := staffv1cajun.HostGuest(func(_ *cajun.Self, s *staffv1.Person) (guest, error) { return guest{s}, nil })
+	run(t, "", 1, func(w *world) {
+		w.wantError(errOf(staffv1cajun.NewGuestPid(w.Node(0), "ann").Set(w.ctx, new(staffv1.Person))), "planned")
+		err := errOf(staffv1cajun.NewGuestPid(w.Node(0), "bob").Set(w.ctx, new(staffv1.Person)))
+		w.wantError(err, "could not be activated")
+		if connect.CodeOf(err) != connect.CodeAlreadyExists {
+			w.t.Errorf("the error is %v", err)
+		}
+	}, host)
 }
 
 func TestOnPassivateCommits(t *testing.T) {

@@ -239,7 +239,7 @@ func TestLargeStateIsNotEncoded(t *testing.T) {
 			r.state.Text = "\xff"
 			return new(text), nil
 		})
-		w.watch(t.Context(), w.room("small").Get, req).gets("internal")
+		w.watch(t.Context(), w.room("small").Get, req).gets("failed_precondition")
 		w.watch(t.Context(), w.room("large").Get, req).gets("")
 	}, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
 }

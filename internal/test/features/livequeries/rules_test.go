@@ -339,7 +339,7 @@ func TestWatchedHandlersOnlyRead(t *testing.T) {
 		w.watch(t.Context(), w.room("b").Get, w.with(func(_ context.Context, r *room, _ *text) (*text, error) {
 			r.state.Text = "forbidden"
 			return new(text), nil
-		})).gets("")
+		})).gets("failed_precondition")
 		w.watch(t.Context(), w.room("b").Get, new(text)).gets("")
 	})
 }

@@ -143,7 +143,8 @@ func (a *audited) Try(ctx context.Context, r *promisesv1.Request) error {
 	return a.cell.handle(ctx, &seamsv1.Script{Id: r.GetPlan()})
 }
 
-func (a *audited) OnActivate(ctx context.Context) error { return a.cell.OnActivate(ctx) }
+func (a *audited) OnActivate(ctx context.Context) error  { return a.cell.OnActivate(ctx) }
+func (a *audited) OnPassivate(ctx context.Context) error { return a.cell.OnPassivate(ctx) }
 
 type noProcesses struct {
 	promisesv1cajun.CellProcesses[*audited]

@@ -264,6 +264,16 @@ func TestHistory(t *testing.T) {
 	})
 }
 
+func TestHistoryOfPassivation(t *testing.T) {
+	p := plain()
+	p.onPassivate = map[string]handler{"h": add(10)}
+	record(t, time.Minute, p, func(w *world) {
+		w.step("a handler and OnPassivate change the state", func() error {
+			return errOf(promisesv1cajun.NewCellPid(w.Node(0), "h").Do(w.ctx, &promisesv1.Request{Plan: w.script(add(1), leave).GetId()}))
+		})
+	})
+}
+
 func TestHistoryExpires(t *testing.T) {
 	p := plain()
 	p.ttl, p.onActivate = 3*day, map[string]handler{"h": add(10)}
