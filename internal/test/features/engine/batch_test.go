@@ -173,7 +173,7 @@ func TestRefusedCommitFailsAllItsTurns(t *testing.T) {
 	})
 }
 
-// TestCallsOfHandlersWaitForEarlierTurns checks that a call of a handler waits until the earlier turns are stored. If
+// TestCallsOfHandlersWaitForEarlierTurns checks that a call outside of the transaction waits until the earlier turns are stored. If
 // they cannot be stored, the call is not made, and the turn of the handler is undone.
 func TestCallsOfHandlersWaitForEarlierTurns(t *testing.T) {
 	for _, refuse := range []bool{false, true} {
@@ -182,7 +182,7 @@ func TestCallsOfHandlersWaitForEarlierTurns(t *testing.T) {
 				stored := -1
 				w.on("listen", func(context.Context, *cajun.Self) error { stored = store.commits(); return nil })
 				w.on("tell", func(ctx context.Context, self *cajun.Self) error {
-					_, err := probev1cajun.NewEchoPid(self, "listener").Echo(ctx, &probev1.EchoRequest{Text: "listen"})
+					_, err := echoOutside(ctx, self, "listener", "listen")
 					if refuse {
 						wantOutcome(t, err, guarantee.NotExecuted, "could not be stored")
 						return nil

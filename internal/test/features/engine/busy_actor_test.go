@@ -172,7 +172,7 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 						if err != nil || way == "error" {
 							return fmt.Errorf("the sum is %d, %v", r.GetSum(), err)
 						}
-						_, err = probev1cajun.NewEchoPid(w.Node(0), "listener").Echo(ctx, &probev1.EchoRequest{Text: "listen"})
+						_, err = echoOutside(ctx, w.Node(0), "listener", "listen")
 						return err
 					})
 				})

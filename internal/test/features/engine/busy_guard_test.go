@@ -34,7 +34,7 @@ func TestUnstoredStateStaysOnNode(t *testing.T) {
 			if _, err := counterFrom(root, shop).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
 			}
-			_, err := probev1cajun.NewEchoPid(root, "listener").Echo(ctx, &probev1.EchoRequest{Text: "listen"})
+			_, err := echoOutside(ctx, root, "listener", "listen")
 			return err
 		},
 		"actor behind the busy one tells": func(ctx context.Context, root *cajun.Self, shop string) error {
@@ -55,7 +55,7 @@ func TestUnstoredStateStaysOnNode(t *testing.T) {
 					return err
 				})
 				w.on("tell", func(ctx context.Context, self *cajun.Self) error {
-					_, err := probev1cajun.NewEchoPid(self, "listener").Echo(ctx, &probev1.EchoRequest{Text: "listen"})
+					_, err := echoOutside(ctx, self, "listener", "listen")
 					return err
 				})
 				told := make(chan struct{}, 10)

@@ -93,7 +93,7 @@ func TestUnstoredStateStaysInside(t *testing.T) {
 			if _, err := counterFrom(self, key(shop)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{}); err != nil {
 				return err
 			}
-			_, err := probev1cajun.NewEchoPid(self, "listener").Echo(ctx, &probev1.EchoRequest{Text: "listen"})
+			_, err := echoOutside(ctx, self, "listener", "listen")
 			return err
 		})
 		change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 7}) })

@@ -222,13 +222,11 @@ func TestDeadlineEndsDeadlock(t *testing.T) {
 		alice := w.echoOn(0, 0, "alice")
 		bob := w.echoOn(0, owner, "bob")
 		var both = make(chan struct{}, 2)
-		meet := func(other interface {
-			Echo(context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error)
-		}) func(context.Context, *cajun.Self) error {
-			return func(ctx context.Context, _ *cajun.Self) error {
+		meet := func(other probev1cajun.EchoPid) func(context.Context, *cajun.Self) error {
+			return func(ctx context.Context, self *cajun.Self) error {
 				both <- struct{}{}
 				time.Sleep(time.Millisecond) // now both turns run
-				_, err := other.Echo(ctx, &probev1.EchoRequest{})
+				_, err := echoOutside(ctx, self, other.Key(), "")
 				return err
 			}
 		}

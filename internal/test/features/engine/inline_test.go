@@ -234,7 +234,7 @@ func TestInlineDeadlock(t *testing.T) {
 		other := map[string]string{"a": "b", "b": "a"}
 		w.on("call the other", func(ctx context.Context, self *cajun.Self) error {
 			during(time.Millisecond) // until both handlers run
-			_, err := probev1cajun.NewEchoPid(self, other[self.Key()]).Echo(ctx, &probev1.EchoRequest{})
+			_, err := echoOutside(ctx, self, other[self.Key()], "")
 			return err
 		})
 		var calls sync.WaitGroup

@@ -2,6 +2,7 @@ package interactions
 
 import (
 	"context"
+	"iter"
 	"reflect"
 	"testing"
 	"time"
@@ -126,6 +127,32 @@ func TestSelfAcceptsContextsOfNode(t *testing.T) {
 		w.do("a", pay)
 		w.want("payee", 1, "")
 	})
+}
+
+func TestSelfAcceptsContextOfStream(t *testing.T) {
+	kind := &cajun.Kind{Name: "test.Feed", Shards: 1}
+	follow := cajun.NewStream[script, *seamsv1.State](kind, "Follow", cajun.MethodOptions{})
+	host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+		cajun.HandleStream(follow, func(self *cajun.Self, ctx context.Context, s script) (iter.Seq2[*seamsv1.State, error], error) {
+			_, refusal := follow.Open(context.Background(), cajun.NewPid(self, kind, "other"), s)
+			return func(yield func(*seamsv1.State, error) bool) {
+				time.Sleep(time.Second) // until the turn has ended
+				if yield(seamsv1cajun.NewCellPid(self, "witness").Do(ctx, s)) {
+					yield(nil, refusal)
+				}
+			}, nil
+		}))
+
+	run(t, "", 1, func(w *world) {
+		events, err := follow.Open(w.ctx, cajun.NewPid(w.Node(0), kind, "a"), w.script(add(1)))
+		if err != nil {
+			w.t.Fatal(err)
+		}
+		for _, err = range events {
+		}
+		w.wantError(err, "pass Self.Context()")
+		w.want("witness", 1, "")
+	}, host)
 }
 
 func TestPidsAreIncomparable(t *testing.T) {

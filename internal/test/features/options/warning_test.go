@@ -118,7 +118,12 @@ func TestWarnsOfCallerWithLowerGuarantee(t *testing.T) {
 				bubble.Test(t, func(t *testing.T) {
 					log := new(warnings)
 					older := newTill(test.ofCaller)
-					ws := &wallets{run: func(ctx context.Context, w *wallet) error { return older.call(ctx, w.self, method) }}
+					ws := &wallets{run: func(ctx context.Context, w *wallet) error {
+						if test.ofCaller == guarantee.Unspecified {
+							ctx = w.self.Context() // the handler's own one-way call would be EXACTLY_ONCE
+						}
+						return older.call(ctx, w.self, method)
+					}}
 					c := neutral.Start(t, 1)
 					c.Add(ws.host())
 					c.Add(newTill(test.ofHost).host(), cajun.WithDelivery(test.ofHostsNode), log.option())
