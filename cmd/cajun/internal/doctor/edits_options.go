@@ -94,6 +94,9 @@ func (d *differ) judgeKindOption(o optionEdit) difference {
 	case "delivery":
 		return d.withCause(d.judgeDelivery(o, o.from, o.to))
 	case "undo":
+		if d.now.GetHasState() != d.latest.GetHasState() {
+			return listedElsewhere() // the option comes and goes with the state
+		}
 		return d.withCause(judgeUndo(o))
 	case "internal":
 		return judgeInternal(o, "its methods")

@@ -171,7 +171,7 @@ func optionCases() map[string][]editCase {
 		"unique":        {{"", "number = 1|number = 1 [(cajun.v1.unique) = true]", "w", "w", "adds the rule unique over number"}},
 
 		"Actor.state": {
-			{noRows + `|state: "shop.v1.State"|`, noRows, "h", "w", "adds a state"},
+			{noRows + `|state: "shop.v1.State"|`, noRows, "hh", "ww", "delivery from none to DELIVERY_EXACTLY_ONCE.*adds a state"},
 			{"", "State|Bill", "h", "h", "shop.v1.Bill in place of shop.v1.State"},
 		},
 		"Actor.rows": {{noRows, "", "h", "w", "adds the collection lines"}, {"", "Rows|Lists", "h", "h", "Lists in place of"}},
