@@ -1,6 +1,7 @@
 package sharing
 
 import (
+	"cmp"
 	"math/bits"
 	"slices"
 )
@@ -63,29 +64,74 @@ func (s *addressSet) grow() {
 	}
 }
 
-// ranges has ranges of addresses. An end is the first address behind its range.
-type ranges struct{ starts, ends []uintptr }
+// span is a range of addresses. end is the first address behind it.
+type span struct{ start, end uintptr }
 
-func (r *ranges) clear() {
-	r.starts = r.starts[:0]
-	r.ends = r.ends[:0]
+// ranges is a list of spans.
+type ranges struct {
+	spans []span
+	// scratch is the memory for sort.
+	scratch []span
 }
+
+func (r *ranges) clear() { r.spans = r.spans[:0] }
 
 func (r *ranges) add(start, size uintptr) {
 	if size > 0 {
-		r.starts = append(r.starts, start)
-		r.ends = append(r.ends, start+size)
+		r.spans = append(r.spans, span{start, start + size})
 	}
 }
 
-// overlap reports whether two ranges have a byte in common. Otherwise, starts and ends alternate.
+// overlap reports whether two spans have a byte in common.
 func (r *ranges) overlap() bool {
-	slices.Sort(r.starts)
-	slices.Sort(r.ends)
-	for i := 1; i < len(r.starts); i++ {
-		if r.starts[i] < r.ends[i-1] {
+	r.sort()
+	for i := 1; i < len(r.spans); i++ {
+		if r.spans[i].start < r.spans[i-1].end {
 			return true
 		}
 	}
 	return false
+}
+
+// fewSpans is the length up to which comparisons are faster than a radix sort.
+const fewSpans = 48
+
+// sort orders the spans by their starts. A comparison sort of thousands would take longer than the rest of a search, so this is a radix sort.
+func (r *ranges) sort() {
+	if len(r.spans) <= fewSpans {
+		slices.SortFunc(r.spans, func(a, b span) int { return cmp.Compare(a.start, b.start) })
+		return
+	}
+
+	var differing uintptr
+	for _, s := range r.spans {
+		differing |= s.start ^ r.spans[0].start
+	}
+	r.scratch = slices.Grow(r.scratch[:0], len(r.spans))[:len(r.spans)]
+	for shift := 0; differing>>shift != 0; shift += 8 {
+		if uint8(differing>>shift) != 0 {
+			sortByByte(r.scratch, r.spans, shift)
+			r.spans, r.scratch = r.scratch, r.spans
+		}
+	}
+}
+
+// sortByByte copies spans in the order of one byte of their starts. Spans with equal bytes keep their order.
+func sortByByte(sorted, spans []span, shift int) {
+	var next [256]int
+	for _, s := range spans {
+		next[uint8(s.start>>shift)]++
+	}
+
+	position := 0
+	for b, count := range next {
+		next[b] = position
+		position += count
+	}
+
+	for _, s := range spans {
+		b := uint8(s.start >> shift)
+		sorted[next[b]] = s
+		next[b]++
+	}
 }

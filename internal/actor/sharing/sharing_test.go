@@ -91,6 +91,24 @@ func TestFind(t *testing.T) {
 	}
 }
 
+func TestOverlapAmongManyRanges(t *testing.T) {
+	const count, size = 1000, 1001
+	for _, excess := range []uintptr{0, 1} {
+		var r ranges
+		for i := range uintptr(count) {
+			place := i * 377 % count // each place once, in a mixed order
+			length := uintptr(size)
+			if place == count/2 {
+				length += excess
+			}
+			r.add(1<<30+place*size, length)
+		}
+		if got := r.overlap(); got != (excess > 0) {
+			t.Errorf("with an excess of %d bytes, the result is %t", excess, got)
+		}
+	}
+}
+
 func TestTimesAreCopied(t *testing.T) {
 	now := &timestamppb.Timestamp{Seconds: 5}
 	s := &sample{Created: now, Updated: now, Seen: map[string]*timestamppb.Timestamp{"ann": now}}
