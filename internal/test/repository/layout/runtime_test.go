@@ -23,6 +23,7 @@ const (
 var reachIntoGo = map[string][]string{
 	// After a rollback, topics pass their readers on, and empty maps are made again. Both may be in unexported fields.
 	"internal/actor/carry/carry.go":         {memory},
+	"internal/actor/carry/shape.go":         {memory},
 	"internal/actor/emptymaps/emptymaps.go": {memory},
 
 	// Each change of a state is searched for memory in two places. Reflection would take longer than the encoding.
