@@ -53,8 +53,8 @@ func TestFailedTurnsRestoreState(t *testing.T) {
 			}
 		}
 		r, err := pid.Get(ctx, &probev1.GetRequest{Script: "scribble"})
-		if err != nil || r.GetSum() != -1 {
-			t.Errorf("a read that changes the state returned %v, %v, want -1", r, err)
+		if connect.CodeOf(err) != connect.CodeFailedPrecondition {
+			t.Errorf("a read that changes the state returned %v, %v, want FailedPrecondition", r, err)
 		}
 		wantSum(t, pid, 7, 1)
 		if r, err = pid.Add(ctx, &probev1.AddRequest{Labels: labels}); err != nil || r.GetByLabel()["x"] != 2 || len(r.GetByLabel()) != 2 {
