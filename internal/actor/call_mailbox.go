@@ -78,7 +78,7 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 			return fail
 		}
 	} else if c.Level == guarantee.ExactlyOnce {
-		p, err := journal.PrintRequest(c.hashedName(c.method.identity()), c.req, c.CallID.Key != "")
+		p, err := journal.PrintRequest(c.method.identity(), c.printedTask(), c.req, c.CallID.Key != "")
 		if err != nil {
 			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", spec.Path(), err)
 		}
@@ -494,12 +494,12 @@ func (c *call) isRepeatOf(other *call) bool {
 	return c.CallID == other.CallID && c.method == other.method && bytes.Equal(c.hash, other.hash)
 }
 
-// hashedName returns the text that the call's hash covers besides the request.
-func (c *call) hashedName(method string) string {
+// printedTask returns the text that the call's print covers besides the method and the request.
+func (c *call) printedTask() string {
 	if e := c.task; c.skipsHandler {
-		return fmt.Sprintf("%s\x00%d %q %d", method, e.Kind, e.Name, e.Sequence)
+		return fmt.Sprintf("\x00%d %q %d", e.Kind, e.Name, e.Sequence)
 	}
-	return method
+	return ""
 }
 
 // needsRequestCopy reports whether the call must keep a copy of its request for a retry. The

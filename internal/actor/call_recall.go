@@ -241,9 +241,10 @@ func (c *call) replay(stored *statev1.Reply) rpc.Result {
 
 // hasRequestOf reports whether the earlier call with the ID of c had the same request.
 func (c *call) hasRequestOf(first journal.StoredPrint) bool {
-	names := []string{c.hashedName(c.method.identity())}
+	task := c.printedTask()
+	names := []string{c.method.identity() + task}
 	for _, name := range c.method.otherNames() {
-		names = append(names, c.hashedName(name))
+		names = append(names, name+task)
 	}
 	return journal.RequestPrint{Hash: c.hash, Digest: c.digest}.Matches(first, c.req, names...)
 }

@@ -9,7 +9,7 @@
 //   - The value is a hash of all fields that these types declare. It includes the order of lists, and the presence of optional fields.
 //
 // Values are compared only if the declarations are the same. So equal requests always match. Other requests match only if they differ in no
-// more than order and defaults, and only where the two nodes have not both known that.
+// more than order and defaults, and only where the two nodes have not both known that. A text that is also an encoded message counts as one.
 //
 // Digests are stored, so their calculation must never change.
 package digest
@@ -61,6 +61,12 @@ func Whole(m proto.Message, encoded []byte) ([]byte, error) {
 	return append(d, value[:valueEnd-declarationsEnd]...), nil
 }
 
+// Qualify changes d so that it matches only digests with the same qualifier.
+func Qualify(d []byte, qualifier string) {
+	content := binary.BigEndian.Uint64(d)
+	binary.BigEndian.PutUint64(d, mix(content, xxhash.Sum64String(qualifier)))
+}
+
 // Match reports whether two digests are of equal requests. An empty digest matches none.
 func Match(a, b []byte) bool {
 	if len(a) < contentEnd || len(b) < contentEnd {
@@ -79,16 +85,25 @@ func contentOf(b []byte, depth int) uint64 {
 		return xxhash.Sum64(b)
 	}
 
-	var sum uint64
+	var sum, position uint64
+	var previous protowire.Number
 	for len(b) > 0 {
 		f, n := nextField(b)
 		b = b[n:]
+
+		// Repeated numbers are a list, and keep their order. Repeated bytes may be a map.
+		position++
+		if f.number != previous || !f.isNumber() {
+			position = 0
+		}
+		previous = f.number
+
 		value := f.scalar
 		if len(f.bytes) > 0 {
 			value = contentOf(f.bytes, depth+1)
 		}
 		if value != 0 {
-			sum += mix(uint64(f.number), value)
+			sum += mix(position<<32|uint64(f.number), value)
 		}
 	}
 	return sum
@@ -96,21 +111,37 @@ func contentOf(b []byte, depth int) uint64 {
 
 // isFields reports whether b is a sequence of encoded fields. It does not look into them, so contentOf takes linear time.
 func isFields(b []byte) bool {
+	var groups []protowire.Number
 	for len(b) > 0 {
-		_, n := nextField(b)
+		f, n := nextField(b)
 		if n < 0 {
 			return false
 		}
 		b = b[n:]
+
+		switch f.wireType {
+		case protowire.StartGroupType:
+			groups = append(groups, f.number)
+		case protowire.EndGroupType:
+			if len(groups) == 0 || groups[len(groups)-1] != f.number {
+				return false
+			}
+			groups = groups[:len(groups)-1]
+		}
 	}
-	return true
+	return len(groups) == 0
 }
 
-// field is an encoded field. The two tags around a group count as fields without a value.
+// field is an encoded field. The two tags around a group count as fields, and the first one has the value 1.
 type field struct {
-	number protowire.Number
-	scalar uint64
-	bytes  []byte
+	number   protowire.Number
+	wireType protowire.Type
+	scalar   uint64
+	bytes    []byte
+}
+
+func (f field) isNumber() bool {
+	return f.wireType == protowire.VarintType || f.wireType == protowire.Fixed32Type || f.wireType == protowire.Fixed64Type
 }
 
 // nextField returns the first field of b and its size, which is negative if b does not begin with a field.
@@ -121,6 +152,7 @@ func nextField(b []byte) (f field, size int) {
 	}
 
 	f.number = number
+	f.wireType = wireType
 	b = b[tagSize:]
 	switch wireType {
 	case protowire.VarintType:
@@ -133,7 +165,9 @@ func nextField(b []byte) (f field, size int) {
 		f.scalar = uint64(v)
 	case protowire.BytesType:
 		f.bytes, size = protowire.ConsumeBytes(b)
-	case protowire.StartGroupType, protowire.EndGroupType:
+	case protowire.StartGroupType:
+		f.scalar = 1
+	case protowire.EndGroupType:
 	default:
 		size = -1
 	}

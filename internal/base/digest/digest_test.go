@@ -103,6 +103,11 @@ func TestOtherValuesNeverMatch(t *testing.T) {
 		"swapped fields": {join(text(2, "ann"), text(5, "bob")), join(text(2, "bob"), text(5, "ann"))},
 		"swapped values": {nested(6, entry("a", "1"), entry("b", "2")), nested(6, entry("a", "2"), entry("b", "1"))},
 		"one more":       {nested(4, number(1, 7)), join(nested(4, number(1, 7)), nested(4, number(1, 7)))},
+		"text like tags": {text(5, "3"), text(5, "4")},
+		"empty group":    {text(5, "34"), nil},
+		"other groups":   {text(5, "34"), text(5, "CD")},
+		"tags reversed":  {text(5, "34"), text(5, "43")},
+		"text like list": {text(5, "0102"), text(5, "0201")},
 		"deep":           {nested(4, nested(4, text(5, "tea"))), nested(4, nested(4, text(5, "tee")))},
 	} {
 		for i, first := range []protoreflect.MessageDescriptor{oldest, older, newest} {

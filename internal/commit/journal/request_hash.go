@@ -20,21 +20,29 @@ type RequestPrint struct {
 	Digest []byte
 }
 
-// PrintRequest returns the print of a call's request. hasKey is true for a call with an idempotency key. The ID of any other call is used
-// again only by the retries of its node, so it needs only the cheap part of the digest.
-func PrintRequest(method string, req proto.Message, hasKey bool) (RequestPrint, error) {
+// PrintRequest returns the print of a call's request. task describes what the call does in place of running the handler, or is "".
+//
+// hasKey is true for a call with an idempotency key. The ID of any other call is used again only by the retries of its node, so it needs
+// only the cheap part of the digest.
+func PrintRequest(method, task string, req proto.Message, hasKey bool) (RequestPrint, error) {
 	encoded, err := encodeRequest(req)
 	if err != nil {
 		return RequestPrint{}, err
 	}
 
-	p := RequestPrint{Hash: hashEncoded(method, encoded)}
-	if !hasKey {
+	p := RequestPrint{Hash: hashEncoded(method+task, encoded)}
+	if hasKey {
+		p.Digest, err = digest.Whole(req, encoded)
+	} else {
 		p.Digest = digest.Content(encoded)
-		return p, nil
 	}
-	p.Digest, err = digest.Whole(req, encoded)
-	return p, err
+	if err != nil {
+		return RequestPrint{}, err
+	}
+	if task != "" {
+		digest.Qualify(p.Digest, task)
+	}
+	return p, nil
 }
 
 // A StoredPrint is a row with the print of an earlier call: a Reply or an Awaiter.
@@ -43,7 +51,8 @@ type StoredPrint interface {
 	GetRequestDigest() []byte
 }
 
-// Matches reports whether an earlier call had the request req, whose print is p. methods are all names of its method.
+// Matches reports whether an earlier call had the request req, whose print is p. methods are all names of its method, each
+// followed by the task.
 func (p RequestPrint) Matches(first StoredPrint, req proto.Message, methods ...string) bool {
 	if bytes.Equal(p.Hash, first.GetRequestHash()) {
 		return true

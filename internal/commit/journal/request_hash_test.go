@@ -56,7 +56,7 @@ func TestHashAcrossVersions(t *testing.T) {
 // that did not know the last field.
 func TestHashWithoutDigestMatches(t *testing.T) {
 	req := &structpb.Value{Kind: &structpb.Value_StringValue{StringValue: "card"}}
-	p, err := journal.PrintRequest("Pay", req, true)
+	p, err := journal.PrintRequest("Pay", "", req, true)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -142,3 +142,26 @@ func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
 		}
 	})
 }
+
+// TestKeyOfAnotherTaskIsRefused uses one key and one request for a message and for timers.
+func TestKeyOfAnotherTaskIsRefused(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 1)
+		pid := counterFrom(w.Node(0), "a")
+		schedule := func(key, name string) error {
+			ctx := cajun.WithIdempotencyKey(testContext(t), key)
+			return cajun.Schedule(ctx, pid.NoteSure, new(probev1.AddRequest), cajun.Timer{Name: name, After: time.Hour})
+		}
+
+		if err := errors.Join(schedule("timer", "first"), schedule("timer", "first")); err != nil {
+			t.Fatal(err)
+		}
+		wantRefusal(t, schedule("timer", "second"), connect.CodeInvalidArgument, "another request")
+
+		if err := pid.NoteSure(cajun.WithIdempotencyKey(testContext(t), "message"), new(probev1.AddRequest)); err != nil {
+			t.Fatal(err)
+		}
+		wantRefusal(t, schedule("message", "third"), connect.CodeInvalidArgument, "another request")
+	})
+}
