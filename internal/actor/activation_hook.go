@@ -132,6 +132,10 @@ func (a *activation) changeOfHook(h hook, before []byte) (*hookChange, error) {
 	if err == nil && bytes.Equal(after, before) {
 		return nil, nil
 	}
+	if d.isMisled && h.cause == journal.ByPassivation {
+		return nil, errors.New("its change of the state is not stored, because the actor's fields may have results of a call that was " +
+			"rolled back: change the state in the handlers, or repair the fields in OnUndo")
+	}
 	if err == nil {
 		err = a.shard.kind.checkNesting(after)
 	}

@@ -129,7 +129,11 @@ func (c *call) endJoined(r rpc.Result) rpc.Result {
 	if !fail.RetryTransaction { // first, because the undo of an activation drops an actor without a lock from memory
 		parts = append(parts, c.readParts()...)
 	}
-	a.undoTurn(e)
+	if fail.RetryTransaction {
+		a.undoTurn(e)
+	} else {
+		a.undoFailedTurn(e)
+	}
 	return rpc.Result{Fail: fail, Changes: c.changesWith(s, parts, nil)}
 }
 

@@ -29,6 +29,14 @@ import (
 
 // undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
 func (a *activation) undoTurn(e *effects) {
+	if a.durable != nil {
+		a.durable.isMisled = true
+	}
+	a.undoFailedTurn(e)
+}
+
+// undoFailedTurn is undoTurn for a turn whose handler has returned an error, and so knows that its work does not count.
+func (a *activation) undoFailedTurn(e *effects) {
 	e.cancel(a.shard.outbox)
 
 	d := a.durable
@@ -70,6 +78,9 @@ type fitting struct {
 	fit  fit
 	// isTentative is true if an undo may take back what the activation has done. Then each undo needs another activation.
 	isTentative bool
+	// isMisled is true if a turn was undone without its handler's knowledge, and no OnUndo has run since. The fields of the instance may
+	// then have results of this turn, so OnPassivate must not store them.
+	isMisled bool
 	// uncompared has the reads that have run since the state was last equal to base. See turn_read.go.
 	uncompared methodSet
 }
@@ -235,12 +246,17 @@ func (a *activation) tryOnUndo() (ok bool) {
 }
 
 func (a *activation) runOnUndo() error {
-	a.durable.fit = fits
+	d := a.durable
+	d.fit = fits
 	instance, ok := a.actor.(undoer)
 	if !ok {
 		return nil
 	}
-	return a.runHook(hook{name: "OnUndo", run: instance.OnUndo}, refuseEffects, nil)
+	if err := a.runHook(hook{name: "OnUndo", run: instance.OnUndo}, refuseEffects, nil); err != nil {
+		return err
+	}
+	d.isMisled = false
+	return nil
 }
 
 // replace gives the actor another instance for the call c. That is a passivation and an activation, except that the streams stay.

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
@@ -280,4 +281,55 @@ func TestHookOutdatesEarlierRead(t *testing.T) {
 			w.t.Errorf("one run has seen notes of %d and %d bytes", first, second)
 		}
 	})
+}
+
+// till collects amounts in a field, and adds them to its state when it leaves memory.
+type till struct {
+	state     *seamsv1.State
+	collected int64
+}
+
+func (t *till) OnPassivate(context.Context) error {
+	t.state.Value += t.collected
+	return nil
+}
+
+func TestOnPassivateCommitsNoUndoneAmount(t *testing.T) {
+	kind := &cajun.Kind{Name: "seams.v1.Till", Shards: 1, Delivery: guarantee.ExactlyOnce}
+	pay := cajun.NewMethod[*seamsv1.State, *seamsv1.State](kind, "Pay", cajun.MethodOptions{})
+	host := cajun.HostWithState(kind, func(_ *cajun.Self, s *seamsv1.State) (*till, error) { return &till{state: s}, nil },
+		cajun.Handle(pay, func(t *till, _ context.Context, r *seamsv1.State) (*seamsv1.State, error) {
+			if r.GetValue() < 0 {
+				return nil, errPlanned
+			}
+			t.collected += r.GetValue()
+			t.state.Notes += r.GetNotes()
+			return proto.CloneOf(t.state), nil
+		}))
+	wantValue := func(w *world, want int64) {
+		w.t.Helper()
+		s, err := pay.Call(w.ctx, cajun.NewPid(w.Node(0), kind, "a"), new(seamsv1.State))
+		w.check(err)
+		if s.GetValue() != want {
+			w.t.Errorf("the till has %d, want %d", s.GetValue(), want)
+		}
+	}
+
+	run(t, "the payer fails", 1, func(w *world) {
+		credit := func(ctx context.Context, c *cell) error {
+			return errOf(pay.Call(ctx, cajun.NewPid(c.Self, kind, "a"), &seamsv1.State{Value: 5, Notes: "paid"}))
+		}
+		w.wantError(w.try(w.ctx, "payer", credit, fail), "planned")
+		wantValue(w, 0)
+		w.wantWarning("rolled back")
+	}, host)
+	run(t, "the till refuses a later call", 1, func(w *world) {
+		pid := cajun.NewPid(w.Node(0), kind, "a")
+		w.check(errOf(pay.Call(w.ctx, pid, &seamsv1.State{Value: 5})))
+		w.wantError(errOf(pay.Call(w.ctx, pid, &seamsv1.State{Value: -1})), "planned")
+		w.wantError(w.try(w.ctx, "payer", func(ctx context.Context, c *cell) error {
+			return errOf(pay.Call(ctx, cajun.NewPid(c.Self, kind, "a"), &seamsv1.State{Value: -1}))
+		}), "planned")
+		wantValue(w, 5)
+	}, host)
 }
