@@ -45,7 +45,7 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.list.outputs.parts) }}
     container:
-      image: golang:1.26-bookworm # .ci/install needs Debian and root
+      image: golang:1.27-bookworm # .ci/install needs Debian and root
       # Tests make network namespaces and mount small disks. An init process collects the children of the nodes that they kill.
       options: --privileged --init
     steps:

@@ -89,7 +89,7 @@ func TestAdapters(t *testing.T) {
 	root := t.TempDir()
 	module := filepath.Join(root, "examples", "adapters")
 	for name, text := range map[string]string{
-		"go.mod":          "module stub\n\ngo 1.26\n\ntool stub/greeter\n",
+		"go.mod":          "module stub\n\ngo 1.27\n\ntool stub/greeter\n",
 		"greeter/main.go": stub,
 	} {
 		file := filepath.Join(module, name)

@@ -25,11 +25,10 @@ func ownHeader() string {
 }
 
 // stateOf returns the part of a header between its brackets, such as "select (durable), synctest bubble 1". It leaves out the profiler
-// labels, which can have any text. Go 1.26 prints them before the closing bracket, and Go 1.27 after it.
+// labels, which can have any text. They follow the closing bracket.
 func stateOf(header string) string {
 	_, state, _ := strings.Cut(header, "[")
 	state, _, _ = strings.Cut(state, "]")
-	state, _, _ = strings.Cut(state, " labels:{")
 	return state
 }
 

@@ -5,17 +5,15 @@ import (
 	"testing"
 )
 
-// TestLabelsInHeaders has the headers of Go 1.26 and 1.27. The labels have the words that a report looks for.
+// TestLabelsInHeaders has labels with the words that a report looks for.
 func TestLabelsInHeaders(t *testing.T) {
 	const frames = "\nexample.com/shop.hang()\n\t/shop/order.go:17 +0x1d"
 	const labels = `{"job": "(durable)], synctest bubble 2"}`
 	for header, isShown := range map[string]bool{
 		"goroutine 9 [select, synctest bubble 1]:":                               true,
-		"goroutine 9 [select, synctest bubble 1 labels:" + labels + "]:":         true,
 		"goroutine 9 [select, 2 minutes, synctest bubble 1] " + labels + ":":     true,
 		"goroutine 9 [select (durable), synctest bubble 1] {cajun.run: x}:":      false,
 		"goroutine 9 [select, synctest bubble 12] {cajun.run: x}:":               false,
-		`goroutine 9 [select labels:{"job": ", synctest bubble 1]:"}]:`:          false,
 		`goroutine 9 [select] {job: "[select, synctest bubble 1]:", run: true}:`: false,
 	} {
 		r := new(Run)

@@ -2,7 +2,7 @@
 // of what the other tools need.
 module github.com/cajun-go/cajun/tools/conformance
 
-go 1.26.7
+go 1.27.0
 
 tool connectrpc.com/conformance/cmd/connectconformance
 

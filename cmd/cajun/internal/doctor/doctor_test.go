@@ -18,7 +18,7 @@ const checkout = "../../../.."
 const (
 	healthyMod = `module example.com/hello
 
-go 1.26
+go 1.27
 
 require (
 	github.com/cajun-go/cajun v0.0.0

@@ -9,9 +9,8 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
 )
 
-// patchedGo returns the oldest patch releases of Go without known vulnerabilities, one for each minor version.
-// docs/compatibility.md names them, too.
-func patchedGo() []string { return []string{"go1.26.10", "go1.27.3"} }
+// patchedGo is the oldest release of Go without known vulnerabilities. docs/compatibility.md names it, too.
+const patchedGo = "go1.27.3"
 
 // adviseToolchain returns advice if the go command builds the module in a folder with a vulnerable release. That is no finding, because
 // another machine may build the program for production.
@@ -26,10 +25,8 @@ func adviseToolchain(ctx context.Context, dir string) []string {
 // adviseRelease is adviseToolchain for a value of GOVERSION, which can end with a list of experiments.
 func adviseRelease(goVersion string) []string {
 	used, _, _ := strings.Cut(strings.TrimSpace(goVersion), " ")
-	for _, patched := range patchedGo() {
-		if version.Lang(used) == version.Lang(patched) && version.Compare(used, patched) < 0 {
-			return []string{fmt.Sprintf("%s has known vulnerabilities: build with at least %s, for example after go get toolchain@%[2]s", used, patched)}
-		}
+	if !version.IsValid(used) || version.Compare(used, patchedGo) >= 0 {
+		return nil
 	}
-	return nil
+	return []string{fmt.Sprintf("%s has known vulnerabilities: build with at least %s, for example after go get toolchain@%[2]s", used, patchedGo)}
 }

@@ -8,14 +8,11 @@ import (
 
 func TestAdviseRelease(t *testing.T) {
 	for used, want := range map[string]string{
-		"go1.26.0\n":            "toolchain@go1.26.10",
-		"go1.26.9":              "toolchain@go1.26.10",
-		"go1.26.8 X:nodwarf5":   "toolchain@go1.26.10",
-		"go1.26.8-X:nodwarf5":   "toolchain@go1.26.10",
+		"go1.27.0\n":            "toolchain@go1.27.3",
+		"go1.27.1 X:nodwarf5":   "toolchain@go1.27.3",
+		"go1.27.1-X:nodwarf5":   "toolchain@go1.27.3",
 		"go1.27rc2":             "toolchain@go1.27.3",
 		"go1.27.2":              "toolchain@go1.27.3",
-		"go1.26.10":             "",
-		"go1.26.12":             "",
 		"go1.27.3":              "",
 		"go1.28.0":              "",
 		"devel go1.28-abcdef01": "",
@@ -32,9 +29,7 @@ func TestManualNamesPatchedGo(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, patched := range patchedGo() {
-		if name := "Go " + strings.TrimPrefix(patched, "go"); !strings.Contains(string(page), name) {
-			t.Errorf("docs/compatibility.md does not name %s", name)
-		}
+	if name := "Go " + strings.TrimPrefix(patchedGo, "go"); !strings.Contains(string(page), name) {
+		t.Errorf("docs/compatibility.md does not name %s", name)
 	}
 }

@@ -51,7 +51,7 @@ func listing(t *testing.T, dir string) string {
 	return all.String()
 }
 
-const gomod = "module example.com/m\n\ngo 1.26\n\nreplace github.com/cajun-go/cajun => ../nowhere\n"
+const gomod = "module example.com/m\n\ngo 1.27\n\nreplace github.com/cajun-go/cajun => ../nowhere\n"
 
 // TestNothingIsOverwritten checks that the error names all obstacles, and that the folder does not
 // change.
@@ -147,8 +147,8 @@ func TestFilesBesideBufSettings(t *testing.T) {
 func TestOtherVersion(t *testing.T) {
 	dir := t.TempDir()
 	put(t, dir, map[string]string{
-		"go.mod":                           "module m\ngo 1.26\nrequire " + gocmd.Cajun + " v0.5.0\nreplace " + gocmd.Cajun + " => ./old\n",
-		"old/go.mod":                       "module " + gocmd.Cajun + "\ngo 1.26\n",
+		"go.mod":                           "module m\ngo 1.27\nrequire " + gocmd.Cajun + " v0.5.0\nreplace " + gocmd.Cajun + " => ./old\n",
+		"old/go.mod":                       "module " + gocmd.Cajun + "\ngo 1.27\n",
 		"old/proto/cajun/v1/options.proto": "old",
 	})
 	_, err := Do(t.Context(), Plan{Dir: dir, Store: Postgres})

@@ -1,7 +1,7 @@
 // Package bubble runs tests in bubbles of fake time ([testing/synctest]), also with the race
 // detector.
 //
-// With several processors, timers in bubbles can crash the race detector of Go 1.26
+// With several processors, timers in bubbles can crash the race detector
 // (https://go.dev/issue/78156). The test then ends with "ThreadSanitizer: CHECK failed" or a fault.
 // The reason is that the detector has one context for all timers of a bubble. A goroutine that
 // reads the channel of a due timer runs this timer itself. Two goroutines that do this at the same
