@@ -88,10 +88,6 @@ func (h *Host) Check(hasState bool) error {
 		if isProcess && m.Declared(guarantee.Unspecified) != guarantee.ExactlyOnce {
 			return fmt.Errorf("cajun: %s is a process, and must be EXACTLY_ONCE", m.Path())
 		}
-		if p, ok := handler.code.(*processCode); ok && p.needsVersion && m.Options.OldestVersion == 0 {
-			return fmt.Errorf("cajun: %s may have workflows without a version, which its handler cannot run: set oldest_version, or use "+
-				"HandleProcess", m.Path())
-		}
 		if m.Options.Process != (isProcess && m.Replies()) {
 			return fmt.Errorf("cajun: %s needs both the option Process and HandleProcessWithReply, or neither", m.Path())
 		}
@@ -230,7 +226,7 @@ type run func(ctx context.Context, actor any, req proto.Message) (proto.Message,
 type Handler struct {
 	spec *rpc.Method
 	run  run
-	// code is the processCode of a process, if run only starts it. The interface hides its type from the programs that keep a
+	// code is the process.Code of a process, if run only starts it. The interface hides its type from the programs that keep a
 	// Handler, see "Compile time" in docs/architecture.md.
 	code any
 }
@@ -302,19 +298,17 @@ func newHostedMethod(h Handler) *hostedMethod {
 			return sharing.NewFinder(h.spec.Reply().New().Interface())
 		}),
 	}
-	if p, ok := h.code.(*processCode); ok {
-		m.process = &process.Method{Spec: h.spec, Code: p.code, Engine: p.newEngine()} // each node has metrics of its own
-	}
+	m.process = ProcessOf(h) // each node has metrics of its own
 	return m
 }
 
-// ProcessOf returns the code of a process for a replay without a node. It returns nil for other handlers.
+// ProcessOf returns the method of a process, without the settings of a node. It returns nil for other handlers.
 func ProcessOf(h Handler) *process.Method {
-	p, isProcess := h.code.(*processCode)
+	code, isProcess := h.code.(process.Code)
 	if !isProcess {
 		return nil
 	}
-	return &process.Method{Spec: h.spec, Code: p.code}
+	return &process.Method{Spec: h.spec, Code: code}
 }
 
 // isRecursive reports whether messages of the type can be nested without a limit. The map visited

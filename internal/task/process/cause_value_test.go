@@ -47,15 +47,10 @@ func (*APIError) Timeout() int { return 0 }
 
 func (*LockedError) Error() string { return "locked" }
 
-// betweenSteps is a driver whose code is in no step.
-type betweenSteps struct{ Driver }
-
-func (betweenSteps) IsInStep() bool { return false }
-
 // restored returns the error of a step that has failed with a cause, with its run and its log.
 func restored(cause error) (*Run, *bytes.Buffer, error) {
 	log := new(bytes.Buffer)
-	r := &Run{Driver: betweenSteps{}, Closed: make(chan struct{}), Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
+	r := &Run{Closed: make(chan struct{}), Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
 		Process: &Process{Processes: New(Config{Logger: slog.New(slog.NewTextHandler(log, nil))})}}
 	return r, log, r.ErrorOf("a", &statev1.Step{Failure: storedFailure(cause)})
 }

@@ -54,7 +54,7 @@ func (s *Processes) NoteStart(key, method string, j *journal.Actor) {
 // noteIdle is called when a run stores that it only waits. That also follows each question of an Await for its child, so the search is
 // repeated without a timer of its own. r.Mu is held.
 func (r *Run) noteIdle() {
-	for s := range r.Driver.Active {
+	for _, s := range r.driver.open {
 		if s.Kind == statev1.Step_KIND_CALL {
 			r.Process.SearchDeadlock(r.Process.Key, r.Process.Number)
 			return
@@ -120,17 +120,15 @@ func (r *Run) activeWaits(j *journal.Actor) []*linkv1.ProcessWait {
 	p := r.Process
 	isProcessCancelled := j.Process(p.Number).GetMessage().GetCancelledNanos() != 0
 	waits := make(map[string]*linkv1.ProcessWait)
-	hasCall := false
-	for s := range r.Driver.Active {
+	for _, s := range r.driver.open {
 		stored := j.Step(p.Number, s.Name)
-		missesCancellation := (s.Scope.IsLost() || (isProcessCancelled && !s.Scope.IsCompensation())) && !stored.GetIsCancelled()
+		missesCancellation := (s.IsLost() || (isProcessCancelled && !s.IsCompensation())) && !stored.GetIsCancelled()
 		switch {
 		case HasBranches(s.Kind):
 		case missesCancellation:
 			return nil
 		case s.calling.wait != nil:
 			waits[s.Name] = s.calling.wait
-			hasCall = true
 		case s.IsWaiting && stored.GetChild() != nil && stored.GetEndedNanos() == 0:
 			waits[s.Name] = waitForChild(p.awaiter(p.Key, p.Number), s.Name, stored)
 		default:
@@ -138,7 +136,7 @@ func (r *Run) activeWaits(j *journal.Actor) []*linkv1.ProcessWait {
 		}
 	}
 
-	if !r.Driver.OnlyWaits(hasCall) {
+	if !r.driver.isBlocked {
 		return nil
 	}
 	return byStepName(waits)

@@ -11,17 +11,12 @@ import (
 
 // Log is a process with its steps. Its rows must not be modified.
 type Log struct {
-	Method    *Method
-	Key       string
-	Row       *statev1.StoredTask
-	Steps     map[string]*statev1.Step
+	Method *Method
+	Key    string
+	Row    *statev1.StoredTask
+	Steps  map[string]*statev1.Step
+	// ReadValue reads a large request or result. It may be nil if there is none.
 	ReadValue func(context.Context, collection.Value) ([]byte, error)
-}
-
-// Comparer is the Engine of a method with a version.
-type Comparer interface {
-	// Compare returns nil if the code of a version fits a log, and a *script.Difference if it does not. It runs no step.
-	Compare(ctx context.Context, version uint32, l Log) error
 }
 
 // Observer lets a test record the processes of a node.

@@ -8,12 +8,13 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // maxPastSteps is the maximum number of steps in the record of an ended process.
 const maxPastSteps = 50
 
-// pastRow returns what remains of a process with these steps after its end: names and times, and with a version also some values. method
+// pastRow returns what remains of a process with these steps after its end: names and times, and with a log also some values. method
 // may be nil.
 func pastRow(method *Method, row *statev1.StoredTask, steps map[string]*statev1.Step, ended int64) *statev1.StoredTask {
 	past := &statev1.PastProcess{EndedNanos: ended}
@@ -37,7 +38,7 @@ func pastRow(method *Method, row *statev1.StoredTask, steps map[string]*statev1.
 	}
 
 	m := row.GetMessage()
-	if m.GetVersion() != 0 {
+	if journal.HasLog(row) {
 		past.Values = newPastValues(method, row, past.GetSteps(), steps)
 	}
 	return &statev1.StoredTask{Message: &statev1.Message{Method: m.GetMethod(), Continuations: m.GetContinuations(), Version: m.GetVersion()},

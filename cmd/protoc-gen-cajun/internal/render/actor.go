@@ -26,14 +26,7 @@ type shape struct {
 }
 
 func shapeOf(m *schema.Method) shape {
-	// Without version 0, the program need not link the engine for processes without a version.
-	needsOnlyVersions := m.OldestVersion > 0
-
 	switch {
-	case needsOnlyVersions && !m.OneWay:
-		return shape{"NewMethod", "HandleVersionedProcessWithReply", "Call", "reply, err"}
-	case needsOnlyVersions:
-		return shape{"NewOneWay", "HandleVersionedProcess", "Send", "err"}
 	case m.Process && !m.OneWay:
 		return shape{"NewMethod", "HandleProcessWithReply", "Call", "reply, err"}
 	case m.Process:

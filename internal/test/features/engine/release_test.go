@@ -21,7 +21,6 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/task/process/unversioned"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -99,12 +98,12 @@ func (r *release) addMethod(d protoreflect.MethodDescriptor, isProcess bool, han
 	m.Request, m.Reply = rpc.FixedType(dynamicpb.NewMessageType(d.Input())), rpc.FixedType(dynamicpb.NewMessageType(d.Output()))
 	r.methods[m.Name] = &m
 	if isProcess {
-		return actor.NewProcess(&m, func(b process.Branch, request proto.Message) (proto.Message, error) {
+		return actor.NewProcess(&m, func(b *process.Branch, request proto.Message) (proto.Message, error) {
 			_, _ = b.Wait("sleep", process.After(processSleep), nil, process.Result{})
 			return nil, b.Turn("work", process.StepOptions{}, func(ctx context.Context, a any) ([]byte, error) {
 				return nil, handle(ctx, a.(*instance), m.Name, request.ProtoReflect(), nil)
 			}, process.Result{})
-		}, unversioned.New)
+		})
 	}
 	return actor.NewHandler(&m, func(ctx context.Context, a any, request proto.Message) (proto.Message, error) {
 		if m.OneWay {

@@ -43,8 +43,8 @@ func inBothEngines(t *testing.T, option cajun.Option, test func(t *testing.T, pa
 				})
 				handlers := []cajun.Handler[*order]{cajun.HandleProcessWithReply(plan, replying(ask).run), cajun.HandleProcessWithReply(research, child.run)}
 				if engine == "versioned" {
-					handlers = []cajun.Handler[*order]{cajun.HandleVersionedProcessWithReply(versionedPlan, replying(ask).run),
-						cajun.HandleVersionedProcessWithReply(versionedResearch, child.run)}
+					handlers = []cajun.Handler[*order]{cajun.HandleProcessWithReply(versionedPlan, replying(ask).run),
+						cajun.HandleProcessWithReply(versionedResearch, child.run)}
 				}
 				c := neutral.Start(t, 2, option, cajun.HostWithState(agents, newOrder, handlers...))
 				test(t, agent(c.Client(), "parent"), &starts)

@@ -109,7 +109,7 @@ func inFactory(t *testing.T, atOnce int, job func(f *factory, p *process, n int)
 			options.Queue = &cajun.QueueOptions{AtOnce: atOnce}
 		}
 		f.program = cajun.HostWithState(orders, newOrder, cajun.Handle(signal, (*order).Signal),
-			cajun.HandleVersionedProcess(cajun.NewOneWay[*text](orders, "Fulfil", options), func(p *process, req *text) error {
+			cajun.HandleProcess(cajun.NewOneWay[*text](orders, "Fulfil", options), func(p *process, req *text) error {
 				n, _ := strconv.Atoi(req.GetValue())
 				return job(f, p, n)
 			}))

@@ -205,7 +205,7 @@ func TestHoldsAreBounded(t *testing.T) {
 		kind := &cajun.Kind{Name: "shop.v1.Busy", Home: "tenant", Shards: 256, Delivery: guarantee.ExactlyOnce}
 		work := cajun.NewOneWay[*text](kind, "Work", cajun.MethodOptions{Version: 1, OldestVersion: 1, Timeout: time.Hour})
 		c := neutral.Start(t, 1, cajun.WithProcessReplay(false), cajun.WithLogger(slog.New(slog.DiscardHandler)),
-			cajun.HostWithState(kind, newOrder, cajun.HandleVersionedProcess(work, func(p *process, _ *text) error {
+			cajun.HostWithState(kind, newOrder, cajun.HandleProcess(work, func(p *process, _ *text) error {
 				return cajun.All(p, "all", 0, loop("a", 0, 170*time.Second), loop("b", 85*time.Second, 170*time.Second), loop("c", 0, 10*time.Second))
 			})))
 		for home := range 4 {

@@ -169,7 +169,7 @@ func (s *shop) host(oldest, version uint32, c code) cajun.Option {
 	options.OldestVersion, options.Version = oldest, version
 	handle := cajun.HandleProcess[*order, *text]
 	if oldest > 0 {
-		handle = cajun.HandleVersionedProcess[*order, *text]
+		handle = cajun.HandleProcess[*order, *text]
 	}
 
 	return cajun.HostWithState(orders, newOrder,
@@ -179,7 +179,7 @@ func (s *shop) host(oldest, version uint32, c code) cajun.Option {
 			s.mu.Unlock()
 			return c(p)
 		}),
-		cajun.HandleVersionedProcessWithReply(quote, s.quote),
+		cajun.HandleProcessWithReply(quote, s.quote),
 		cajun.Handle(signal, (*order).Signal), cajun.Handle(tick, (*order).Signal))
 }
 

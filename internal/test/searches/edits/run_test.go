@@ -76,7 +76,7 @@ func (s *scenario) host(release edition) cajun.Option {
 		return r.run(p, s.programs[r.program])
 	}
 	spawn := func(_ *cajun.Self, state *structpb.Struct) (*actor, error) { return &actor{state}, nil }
-	return cajun.HostWithState(kind, spawn, cajun.Handle(signal, (*actor).Signal), cajun.HandleVersionedProcess(method, code))
+	return cajun.HostWithState(kind, spawn, cajun.Handle(signal, (*actor).Signal), cajun.HandleProcess(method, code))
 }
 
 // A runner is one run of the workflow of an order.

@@ -360,8 +360,8 @@ type TripProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, benchv1cajun.HostTrip(newTrip, processes), ...)
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *benchv1.TripState) (A, error), processes TripProcesses[A]) cajun.Option {
 	return cajun.HostWithState(tripKind, spawn,
-		cajun.HandleVersionedProcessWithReply(trip_Book, processes.Book),
-		cajun.HandleVersionedProcessWithReply(trip_Talk, processes.Talk),
+		cajun.HandleProcessWithReply(trip_Book, processes.Book),
+		cajun.HandleProcessWithReply(trip_Talk, processes.Talk),
 		cajun.Handle(trip_Show, A.Show),
 	)
 }

@@ -84,8 +84,8 @@ type JobsProcesses[A any] interface {
 func HostJobs[A JobsHandlers](spawn func(*cajun.Self) (A, error), processes JobsProcesses[A]) cajun.Option {
 	return cajun.Host(jobsKind, spawn,
 		cajun.HandleOneWay(jobs_Handle, A.Handle),
-		cajun.HandleVersionedProcess(jobs_Work, processes.Work),
-		cajun.HandleVersionedProcess(jobs_WorkAlone, processes.WorkAlone),
+		cajun.HandleProcess(jobs_Work, processes.Work),
+		cajun.HandleProcess(jobs_WorkAlone, processes.WorkAlone),
 		cajun.Handle(jobs_Add, A.Add),
 		cajun.Handle(jobs_Unload, A.Unload),
 	)

@@ -83,7 +83,7 @@ type ConversationProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, assistantv1cajun.HostConversation(newConversation, processes), ...)
 func HostConversation[A ConversationHandlers](spawn func(*cajun.Self, *assistantv1.Draft) (A, error), processes ConversationProcesses[A]) cajun.Option {
 	return cajun.HostWithState(conversationKind, spawn,
-		cajun.HandleVersionedProcessWithReply(conversation_Ask, processes.Ask),
+		cajun.HandleProcessWithReply(conversation_Ask, processes.Ask),
 		cajun.Handle(conversation_Stop, A.Stop),
 		cajun.Handle(conversation_Write, A.Write),
 		cajun.Handle(conversation_Show, A.Show),
@@ -236,7 +236,7 @@ type ResearcherProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, assistantv1cajun.HostResearcher(newResearcher, processes), ...)
 func HostResearcher[A ResearcherHandlers](spawn func(*cajun.Self) (A, error), processes ResearcherProcesses[A]) cajun.Option {
 	return cajun.Host(researcherKind, spawn,
-		cajun.HandleVersionedProcessWithReply(researcher_Research, processes.Research),
+		cajun.HandleProcessWithReply(researcher_Research, processes.Research),
 	)
 }
 

@@ -353,7 +353,7 @@ type PurchaseProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostPurchase(newPurchase, processes), ...)
 func HostPurchase[A PurchaseHandlers](spawn func(*cajun.Self, *libraryv1.PurchaseState) (A, error), processes PurchaseProcesses[A]) cajun.Option {
 	return cajun.HostWithState(purchaseKind, spawn,
-		cajun.HandleVersionedProcess(purchase_Buy, processes.Buy),
+		cajun.HandleProcess(purchase_Buy, processes.Buy),
 		cajun.Handle(purchase_Approve, A.Approve),
 	)
 }
@@ -478,7 +478,7 @@ type DealerProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, libraryv1cajun.HostDealer(newDealer, processes), ...)
 func HostDealer[A DealerHandlers](spawn func(*cajun.Self) (A, error), processes DealerProcesses[A]) cajun.Option {
 	return cajun.Host(dealerKind, spawn,
-		cajun.HandleVersionedProcessWithReply(dealer_Quote, processes.Quote),
+		cajun.HandleProcessWithReply(dealer_Quote, processes.Quote),
 	)
 }
 

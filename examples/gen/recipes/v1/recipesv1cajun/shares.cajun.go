@@ -63,7 +63,7 @@ type ShareProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostShare(newShare, processes), ...)
 func HostShare[A ShareHandlers](spawn func(*cajun.Self) (A, error), processes ShareProcesses[A]) cajun.Option {
 	return cajun.Host(shareKind, spawn,
-		cajun.HandleVersionedProcessWithReply(share_Run, processes.Run),
+		cajun.HandleProcessWithReply(share_Run, processes.Run),
 		cajun.Handle(share_SetPlan, A.SetPlan),
 	)
 }
@@ -177,7 +177,7 @@ type PoolProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostPool(newPool, processes), ...)
 func HostPool[A PoolHandlers](spawn func(*cajun.Self) (A, error), processes PoolProcesses[A]) cajun.Option {
 	return cajun.Host(poolKind, spawn,
-		cajun.HandleVersionedProcessWithReply(pool_Work, processes.Work),
+		cajun.HandleProcessWithReply(pool_Work, processes.Work),
 	)
 }
 

@@ -180,7 +180,7 @@ type DepartureProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, recipesv1cajun.HostDeparture(newDeparture, processes), ...)
 func HostDeparture[A DepartureHandlers](spawn func(*cajun.Self, *recipesv1.DepartureState) (A, error), processes DepartureProcesses[A]) cajun.Option {
 	return cajun.HostWithState(departureKind, spawn,
-		cajun.HandleVersionedProcess(departure_Run, processes.Run),
+		cajun.HandleProcess(departure_Run, processes.Run),
 		cajun.Handle(departure_Progress, A.Progress),
 	)
 }
@@ -325,7 +325,7 @@ func HostProject[A ProjectHandlers](spawn func(*cajun.Self, *recipesv1.ProjectSt
 	return cajun.HostWithState(projectKind, spawn,
 		cajun.Handle(project_AddTask, A.AddTask),
 		cajun.HandleOneWay(project_Remind, A.Remind),
-		cajun.HandleVersionedProcess(project_Mail, processes.Mail),
+		cajun.HandleProcess(project_Mail, processes.Mail),
 	)
 }
 

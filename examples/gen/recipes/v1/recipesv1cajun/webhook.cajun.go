@@ -75,7 +75,7 @@ func HostSubscriber[A SubscriberHandlers](spawn func(*cajun.Self, *recipesv1.Tar
 	return cajun.HostWithState(subscriberKind, spawn,
 		cajun.Handle(subscriber_SetTarget, A.SetTarget),
 		cajun.Handle(subscriber_GetTarget, A.GetTarget),
-		cajun.HandleVersionedProcess(subscriber_Deliver, processes.Deliver),
+		cajun.HandleProcess(subscriber_Deliver, processes.Deliver),
 	)
 }
 

@@ -71,7 +71,7 @@ type OrderProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, shopv1cajun.HostOrder(newOrder, processes), ...)
 func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *shopv1.OrderState) (A, error), processes OrderProcesses[A]) cajun.Option {
 	return cajun.HostWithState(orderKind, spawn,
-		cajun.HandleVersionedProcess(order_Fulfil, processes.Fulfil),
+		cajun.HandleProcess(order_Fulfil, processes.Fulfil),
 		cajun.Handle(order_DecideRefund, A.DecideRefund),
 		cajun.Handle(order_Show, A.Show),
 	)
@@ -224,7 +224,7 @@ type SalesProcesses[A any] interface {
 func HostSales[A SalesHandlers](spawn func(*cajun.Self, *shopv1.SalesState) (A, error), processes SalesProcesses[A]) cajun.Option {
 	return cajun.HostWithState(salesKind, spawn,
 		cajun.HandleOneWay(sales_Add, A.Add),
-		cajun.HandleVersionedProcess(sales_Report, processes.Report),
+		cajun.HandleProcess(sales_Report, processes.Report),
 	)
 }
 
@@ -351,7 +351,7 @@ type EndpointProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, shopv1cajun.HostEndpoint(newEndpoint, processes), ...)
 func HostEndpoint[A EndpointHandlers](spawn func(*cajun.Self) (A, error), processes EndpointProcesses[A]) cajun.Option {
 	return cajun.Host(endpointKind, spawn,
-		cajun.HandleVersionedProcess(endpoint_Deliver, processes.Deliver),
+		cajun.HandleProcess(endpoint_Deliver, processes.Deliver),
 	)
 }
 

@@ -347,8 +347,8 @@ type TripProcesses[A any] interface {
 func HostTrip[A TripHandlers](spawn func(*cajun.Self, *processv1.OrderState) (A, error), processes TripProcesses[A]) cajun.Option {
 	return cajun.HostWithState(tripKind, spawn,
 		cajun.HandleProcess(trip_Book, processes.Book),
-		cajun.HandleVersionedProcess(trip_Refund, processes.Refund),
-		cajun.HandleVersionedProcessWithReply(trip_Price, processes.Price),
+		cajun.HandleProcess(trip_Refund, processes.Refund),
+		cajun.HandleProcessWithReply(trip_Price, processes.Price),
 	)
 }
 

@@ -168,10 +168,10 @@ func HostBench[A BenchHandlers](spawn func(*cajun.Self, *workshopv1.BenchState) 
 		cajun.HandleProcessWithReply(bench_AskPlain, processes.AskPlain),
 		cajun.HandleProcess(bench_JobPlain, processes.JobPlain),
 		cajun.HandleProcess(bench_OncePlain, processes.OncePlain),
-		cajun.HandleVersionedProcess(bench_RunStrict, processes.RunStrict),
-		cajun.HandleVersionedProcessWithReply(bench_AskStrict, processes.AskStrict),
-		cajun.HandleVersionedProcess(bench_JobStrict, processes.JobStrict),
-		cajun.HandleVersionedProcess(bench_OnceStrict, processes.OnceStrict),
+		cajun.HandleProcess(bench_RunStrict, processes.RunStrict),
+		cajun.HandleProcessWithReply(bench_AskStrict, processes.AskStrict),
+		cajun.HandleProcess(bench_JobStrict, processes.JobStrict),
+		cajun.HandleProcess(bench_OnceStrict, processes.OnceStrict),
 	)
 }
 

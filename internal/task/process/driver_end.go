@@ -1,9 +1,9 @@
-package versioned
+package process
 
 import (
 	"errors"
+	"maps"
 
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
 
@@ -11,25 +11,25 @@ import (
 
 // end ends the code and the attempts of a run, and stores what they leave. It returns the end for package process.
 func (d *driver) end(reason error) error {
-	if reason == process.ErrDone {
+	if reason == ErrDone {
 		reason = d.setEnding()
 	}
-	if misuse := d.pass.close(); misuse != nil {
+	if misuse := d.closePass(); misuse != nil {
 		reason = d.afterDeferredStep(reason, misuse)
 	}
 	reason = d.finish(reason)
 
-	if process.IsMistake(reason) {
+	if IsMistake(reason) {
 		d.EndCode()
 	}
 	d.awaitAttempts()
 
 	switch {
 	case d.Context.Err() != nil:
-		return process.ErrStopped
-	case reason == process.ErrDone && !d.Ending.MayCompensate: // the end removes all steps
+		return ErrStopped
+	case reason == ErrDone && !d.Ending.MayCompensate: // the end removes all steps
 		return reason
-	case reason == process.ErrWaits && d.canTakeAlong():
+	case reason == ErrWaits && d.canTakeAlong():
 		d.offer()
 		return reason
 	}
@@ -40,16 +40,30 @@ func (d *driver) end(reason error) error {
 	return reason
 }
 
+// closePass ends the code, or parks it at its Waits. A test cluster finds deferred steps with a pass of its own then.
+func (d *driver) closePass() (misuse error) {
+	if len(d.waits) == 0 {
+		return d.pass.close()
+	}
+	d.pass.park()
+	if !d.Process.Replay {
+		return nil
+	}
+	p := newPass(d.Run, d.version, &log{rows: maps.Clone(d.log.rows)})
+	_ = p.replay() // the run has its end already
+	return p.close()
+}
+
 // isIdleEnd reports whether a run ends because all its steps wait.
 func isIdleEnd(reason error) bool {
-	return reason == process.ErrWaits || reason == process.ErrYields || process.IsPause(reason)
+	return reason == ErrWaits || reason == ErrYields || IsPause(reason)
 }
 
 // setEnding sets how a process ends whose script is done. It returns ErrDone, or the failure of the run.
 func (d *driver) setEnding() (end error) {
 	o := d.pass.Outcome()
 	if d.pass.IsCancelled() {
-		d.Ending, end = process.CancelledEnding(), process.ErrDone
+		d.Ending, end = CancelledEnding(), ErrDone
 	} else {
 		d.Ending, end = d.EndingOf(d.pass.reply, o.Err, o.IsCompensated)
 	}
@@ -107,10 +121,4 @@ func (d *driver) storeRest(reason error) error {
 		return nil
 	}
 	return d.storeLog()
-}
-
-// Next implements process.Driver. The next run reads the rows again, because another turn has changed them.
-func (d *driver) Next(error) *process.Run {
-	_ = d.storeLog() // after an error, the next run repeats the last step
-	return nil
 }

@@ -1,4 +1,4 @@
-package versioned
+package process
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/task/process"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
 
@@ -19,15 +19,16 @@ import (
 const (
 	// stuckTime bounds the code between two steps. It decides no result: the run fails, and is retried.
 	stuckTime = time.Minute
-	// lateTime is how long a run that has lost its actor waits for its code.
-	lateTime = time.Second
+	// closeTime is how long a run that has lost its actor waits for its code.
+	closeTime = time.Second
 )
 
 // pass is one script of a run. It implements script.Host.
 type pass struct {
 	*script.Script
-	branch branch
+	branch Branch
 	log    *log
+	hasLog bool
 	// reply is that of the method.
 	reply proto.Message
 	// watchdog and endWatch abandon code that does not come to a step.
@@ -36,12 +37,12 @@ type pass struct {
 }
 
 // newPass returns a pass that has not begun. The caller must close it.
-func newPass(r *process.Run, version uint32, l *log) *pass {
-	p := &pass{log: l}
+func newPass(r *Run, version uint32, l *log) *pass {
+	p := &pass{log: l, hasLog: journal.HasLog(r.Row)}
 	p.Script = script.New(p)
-	p.branch = branch{run: r, script: p.Script, version: version}
+	p.branch = Branch{run: r, script: p.Script, version: version}
 	p.endWatch = context.AfterFunc(r.Context, func() {
-		time.AfterFunc(lateTime, func() { p.Abandon(process.ErrStopped) })
+		time.AfterFunc(closeTime, func() { p.Abandon(ErrStopped) })
 	})
 	return p
 }
@@ -53,10 +54,14 @@ func (p *pass) replay() error {
 	if err != nil {
 		return asDifference(err)
 	}
-	return p.Replay(p.log.rows, func() (err error) {
+	code := func() (err error) {
 		p.reply, err = r.Method.Code(&p.branch, req)
 		return err
-	})
+	}
+	if !p.hasLog {
+		return p.convert(code)
+	}
+	return p.Replay(p.log.rows, code)
 }
 
 // close ends the goroutines of the code. It returns the misuse of a deferred function that has begun a step meanwhile, or nil.
@@ -68,10 +73,19 @@ func (p *pass) close() error {
 	return nil
 }
 
+// park is close for a pass whose conditions other turns may still check. Its deferred functions run only when the process has no use for them.
+func (p *pass) park() {
+	p.endWatch()
+	p.branch.run.Process.Park(p.branch.run.Search != nil, func() {
+		defer time.AfterFunc(closeTime, func() { p.Abandon(ErrStopped) }).Stop()
+		_ = p.Close()
+	})
+}
+
 // NewRow implements script.Host.
 func (p *pass) NewRow(w any) (*statev1.Step, error) {
-	if len(p.log.rows) >= process.MaxStored {
-		return nil, process.TooManySteps()
+	if len(p.log.rows) >= MaxStored {
+		return nil, TooManySteps()
 	}
 	r := p.branch.run
 	row := &statev1.Step{BeganNanos: p.Now(), KnowsCauses: true, DistinctErrors: r.Process.DistinctErrors()}
@@ -99,7 +113,7 @@ func (p *pass) Write(e script.Entry) {
 // Deliver implements script.Host. It reads a large result.
 func (p *pass) Deliver(s *script.Step) error {
 	w := s.Work.(*work)
-	ended := process.Step{Run: p.branch.run, Name: s.Name, Row: s.Row, Read: w.result.Read, Value: w.value}
+	ended := Step{Run: p.branch.run, Name: s.Name, Row: s.Row, Read: w.result.Read, Value: w.value}
 	err := ended.LoadValue()
 	w.value = ended.Value
 	return err
@@ -107,13 +121,13 @@ func (p *pass) Deliver(s *script.Step) error {
 
 // NeedsUndo implements script.Host.
 func (p *pass) NeedsUndo(err error) bool {
-	return !process.IsMistake(err) && !process.IsContinuation(err)
+	return !IsMistake(err) && !IsContinuation(err)
 }
 
 // LastCompensation implements script.Host.
 func (p *pass) LastCompensation() script.Code {
 	rows := p.log.rows
-	if rows[process.DeletionStep] != nil || process.OwesDeletion(p.branch.run.Row, maps.All(rows)) {
+	if rows[DeletionStep] != nil || OwesDeletion(p.branch.run.Row, maps.All(rows)) {
 		return p.branch.deleteActor
 	}
 	return nil
@@ -138,17 +152,20 @@ func (p *pass) Watch(codeRuns bool) {
 func (p *pass) Panicked(cause any) error { return p.branch.run.Panicked(cause) }
 
 // Refused implements script.Host.
-func (p *pass) Refused(err error) { p.branch.run.Refuse(endOf(err)) }
+func (p *pass) Refused(err error) {
+	p.branch.run.Refuse(endOf(err))
+	p.branch.run.EndCode()
+}
 
 // endOf returns the end of a run whose script has failed.
 func endOf(err error) error {
 	switch err := err.(type) {
 	case *script.Difference:
-		return process.StopAt(err)
+		return StopAt(err)
 	case *script.Misuse:
-		return process.Mistake("%w", err)
+		return Mistake("%w", err)
 	case *script.CompensationError:
-		return process.CompensationFailed(err.Err)
+		return CompensationFailed(err.Err)
 	}
 	return err
 }

@@ -1,30 +1,18 @@
-package versioned
+package process
 
 import (
 	"context"
 	"maps"
 
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
-
-// Stored is a process as a store has it.
-type Stored struct {
-	// Key is that of its actor.
-	Key   string
-	Row   *statev1.StoredTask
-	Steps map[string]*statev1.Step
-	// ReadValue reads a large request or result. It may be nil if there is none.
-	ReadValue func(ctx context.Context, v collection.Value) ([]byte, error)
-}
 
 // Compare returns nil if the code of a method, with a version, comes to all entries in the log of a process. It returns a *script.Difference
 // if it does not. Other errors give no answer: a value cannot be read, the code hangs, or ctx has ended.
 //
-// It is the replay with which each run begins. It needs no node, runs no step, and stores nothing. m needs only Spec and Code.
-func Compare(ctx context.Context, m *process.Method, version uint32, p Stored) error {
+// It is the replay with which each run begins. It needs no node, runs no step, and stores nothing. The method needs only Spec and Code.
+func Compare(ctx context.Context, version uint32, p Log) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	read := func(ctx context.Context, v collection.Value) ([]byte, error) {
@@ -35,9 +23,9 @@ func Compare(ctx context.Context, m *process.Method, version uint32, p Stored) e
 		return data, err
 	}
 
-	r := process.NewDetachedRun(ctx, m, p.Key, p.Row, p.Steps, read)
+	r := newDetachedRun(ctx, p.Method, p.Key, p.Row, p.Steps, read)
 	d := newDriver(r, version, maps.Clone(p.Steps))
-	r.Driver = d
+	r.driver = d
 	pass := newPass(r, version, &d.log)
 	err := pass.replay()
 	if err == nil {
@@ -70,14 +58,9 @@ func giveStoredResults(p *pass) error {
 	return nil
 }
 
-func (p Stored) read(ctx context.Context, v collection.Value) ([]byte, error) {
+func (p Log) read(ctx context.Context, v collection.Value) ([]byte, error) {
 	if p.ReadValue == nil {
 		return nil, collection.ErrNoValue
 	}
 	return p.ReadValue(ctx, v)
-}
-
-// Compare implements process.Comparer.
-func (engine) Compare(ctx context.Context, version uint32, l process.Log) error {
-	return Compare(ctx, l.Method, version, Stored{Key: l.Key, Row: l.Row, Steps: l.Steps, ReadValue: l.ReadValue})
 }

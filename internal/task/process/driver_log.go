@@ -1,4 +1,4 @@
-package versioned
+package process
 
 import (
 	"context"
@@ -8,7 +8,6 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
 
@@ -37,7 +36,7 @@ func (l *log) add(e script.Entry) {
 
 // addResults lets the next commit store the results of Steps before the code gets them. Their rows have no number for the end, like those
 // that a turn stores.
-func (l *log) addResults(steps []*step) {
+func (l *log) addResults(steps []*Step) {
 	for _, s := range steps {
 		if s.Kind == statev1.Step_KIND_STEP && s.result != nil && !s.isStored {
 			l.add(script.Entry{Sort: script.End, Name: s.Name, Row: s.result})
@@ -50,7 +49,7 @@ func (l *log) chunk() int {
 	size := 0
 	for i, e := range l.pending {
 		size += len(e.Name) + proto.Size(e.Row)
-		if i == maxChunk || (i > 0 && size > process.MaxResult) {
+		if i == maxChunk || (i > 0 && size > MaxResult) {
 			return i
 		}
 	}
@@ -85,13 +84,13 @@ type header struct {
 }
 
 func headerOf(row *statev1.StoredTask) header {
-	return header{version: row.GetMessage().GetVersion(), hasFailed: row.GetMessage().GetHasFailed(), differs: process.Differs(row)}
+	return header{version: row.GetMessage().GetVersion(), hasFailed: row.GetMessage().GetHasFailed(), differs: Differs(row)}
 }
 
 // write is the next pending entries on their way to the store. A turn may still read it after the run has ended, so it shares nothing
 // that the driver changes.
 type write struct {
-	run     *process.Run
+	run     *Run
 	entries []script.Entry
 	// header is nil unless it changes. retry replaces the record of the process's failures if hasProgress is true.
 	header      *header
@@ -117,13 +116,15 @@ func (d *driver) nextWrite() *write {
 }
 
 // header returns the header for the present state of the code.
-func (d *driver) header() header { return header{version: d.version, hasFailed: d.pass.IsUndoing()} }
+func (d *driver) header() header {
+	return header{version: journal.StoredVersion(d.version), hasFailed: d.pass.IsUndoing()}
+}
 
 // hasUnstored reports whether the store lacks an entry or the header.
 func (d *driver) hasUnstored() bool { return len(d.log.pending) > 0 || d.header() != d.stored }
 
 // addTo adds the write to the changes of a turn. Those about the same rows are newer.
-func (w *write) addTo(a process.Actor, row *statev1.StoredTask, changes []journal.Change) ([]journal.Change, error) {
+func (w *write) addTo(a Actor, row *statev1.StoredTask, changes []journal.Change) ([]journal.Change, error) {
 	number := w.run.Process.Number
 	w.apart = nil
 	for _, e := range slices.Backward(w.entries) {
@@ -177,13 +178,21 @@ func (w *write) rowAfter(row *statev1.StoredTask) *statev1.StoredTask {
 	return next
 }
 
+// Writes are entries that a commit takes along. The zero value has none.
+type Writes struct {
+	// Add adds them to the changes of a turn, which has this row of the process. It is called again if the turn is repeated.
+	Add func(a Actor, row *statev1.StoredTask, changes []journal.Change) ([]journal.Change, error)
+	// Stored is called after the commit, without Run.Mu.
+	Stored func()
+}
+
 // offer lets the next commit of the run store the next write. Only the goroutine of the driver may commit until that has succeeded.
 func (d *driver) offer() {
 	if !d.hasUnstored() {
 		return
 	}
 	w := d.nextWrite()
-	d.setOffered(process.Writes{Add: w.addTo, Stored: func() {
+	d.setOffered(Writes{Add: w.addTo, Stored: func() {
 		d.log.pending = d.log.pending[len(w.entries):]
 		for name, row := range w.apart {
 			d.log.rows[name] = row
@@ -191,11 +200,11 @@ func (d *driver) offer() {
 		if w.header != nil {
 			d.stored = *w.header
 		}
-		d.setOffered(process.Writes{})
+		d.setOffered(Writes{})
 	}})
 }
 
-func (d *driver) setOffered(w process.Writes) {
+func (d *driver) setOffered(w Writes) {
 	d.Mu.Lock()
 	defer d.Mu.Unlock()
 	d.offered = w
@@ -205,8 +214,8 @@ func (d *driver) setOffered(w process.Writes) {
 func (d *driver) canTakeAlong() bool { return d.log.isSmall() && d.header() == d.stored }
 
 // flush stores all pending entries. f runs in the last of these turns, also if there are none. It may only read.
-func (d *driver) flush(f process.Changer) error {
-	defer d.setOffered(process.Writes{})
+func (d *driver) flush(f Changer) error {
+	defer d.setOffered(Writes{})
 	for d.log.chunk() < len(d.log.pending) {
 		d.offer()
 		if err := d.Insist("a step", noChanges); err != nil {
@@ -225,6 +234,6 @@ func (d *driver) storeLog() error {
 	return d.flush(noChanges)
 }
 
-func noChanges(context.Context, process.Actor, *statev1.StoredTask) ([]journal.Change, error) {
+func noChanges(context.Context, Actor, *statev1.StoredTask) ([]journal.Change, error) {
 	return nil, nil
 }

@@ -1,4 +1,4 @@
-package versioned
+package process
 
 import (
 	"context"
@@ -12,26 +12,25 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
 
 // method has a step "fee" from version 2 on, and another one before all others in version 3. Version 4 cannot read the first result.
-func method(t *testing.T, got *string) *process.Method {
-	step := func(b process.Branch, name string, read process.Read) error {
-		return b.Step(name, process.StepOptions{}, func(context.Context, string) ([]byte, error) {
+func method(t *testing.T, got *string) *Method {
+	step := func(b *Branch, name string, read Read) error {
+		return b.Step(name, StepOptions{}, func(context.Context, string) ([]byte, error) {
 			t.Errorf("the step %q has run", name)
 			return nil, nil
-		}, process.Result{Read: read})
+		}, Result{Read: read})
 	}
 	spec := rpc.NewOneWay(&rpc.Kind{Name: "shop.v1.Order"}, "Fulfil", rpc.MethodOptions{}, rpc.TypeOf[*wrapperspb.StringValue]())
-	return &process.Method{Spec: spec, Code: func(b process.Branch, _ proto.Message) (proto.Message, error) {
+	return &Method{Spec: spec, Code: func(b *Branch, _ proto.Message) (proto.Message, error) {
 		if b.Version() == 3 {
 			_ = step(b, "check", nil)
 		}
 		_ = step(b, "charge", func(result []byte) error {
 			if b.Version() == 4 {
-				return process.UnreadableResult("charge", reflect.TypeFor[int](), errors.New("it is a text"))
+				return UnreadableResult("charge", reflect.TypeFor[int](), errors.New("it is a text"))
 			}
 			*got = string(result)
 			return nil
@@ -43,8 +42,8 @@ func method(t *testing.T, got *string) *process.Method {
 	}}
 }
 
-func charged(result []byte) Stored {
-	return Stored{Key: "a", Row: &statev1.StoredTask{Message: &statev1.Message{Version: 1}},
+func charged(result []byte) Log {
+	return Log{Key: "a", Row: &statev1.StoredTask{Message: &statev1.Message{Version: 1}},
 		Steps: map[string]*statev1.Step{"charge": {Kind: statev1.Step_KIND_STEP, Begins: 1, EndedNanos: 1, Value: result}}}
 }
 
@@ -52,7 +51,7 @@ func TestCompare(t *testing.T) {
 	for version, differs := range map[uint32]bool{1: false, 2: false, 3: true, 4: true} {
 		var got string
 		stored := charged([]byte("paid"))
-		err := Compare(t.Context(), method(t, &got), version, stored)
+		err := Compare(t.Context(), version, stored.of(method(t, &got)))
 		if _, isDifference := errors.AsType[*script.Difference](err); isDifference != differs || (!differs && (err != nil || got != "paid")) {
 			t.Errorf("version %d has got %q, with the error %v", version, got, err)
 		}
@@ -67,12 +66,17 @@ func TestCompareReadsLargeValues(t *testing.T) {
 	var readErr error
 	stored := charged(collection.Value{Collection: 1}.Encode())
 	stored.ReadValue = func(context.Context, collection.Value) ([]byte, error) { return []byte("large"), readErr }
-	if err := Compare(t.Context(), method(t, &got), 2, stored); err != nil || got != "large" {
+	if err := Compare(t.Context(), 2, stored.of(method(t, &got))); err != nil || got != "large" {
 		t.Errorf("the code has got %q, with the error %v", got, err)
 	}
 
 	readErr = errors.New("the store is down")
-	if err := Compare(t.Context(), method(t, &got), 2, stored); err != readErr {
+	if err := Compare(t.Context(), 2, stored.of(method(t, &got))); err != readErr {
 		t.Errorf("the error is %v, want that of the read", err)
 	}
+}
+
+func (l Log) of(m *Method) Log {
+	l.Method = m
+	return l
 }

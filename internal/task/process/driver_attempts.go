@@ -1,4 +1,4 @@
-package versioned
+package process
 
 import (
 	"cmp"
@@ -11,14 +11,13 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/process"
 )
 
 // This file makes the attempts of steps, and the other turns of the actor that steps need.
 
 // outcome is how an attempt or another turn of a step has ended.
-type outcome struct {
-	step *step
+type stepOutcome struct {
+	step *Step
 	// row is the step as the turn has stored it, or nil.
 	row   *statev1.Step
 	value []byte
@@ -28,15 +27,15 @@ type outcome struct {
 
 // inTurns calls f for each item, and waits for all. f takes a turn of the actor. Several run at the same time, so that they share commits.
 // It then applies their outcomes, and returns the first reason why the run must end.
-func inTurns[T any](d *driver, items []T, f func(T) outcome) (end error) {
+func inTurns[T any](d *driver, items []T, f func(T) stepOutcome) (end error) {
 	if len(items) == 0 {
 		return nil
 	}
-	outcomes := make([]outcome, len(items))
+	outcomes := make([]stepOutcome, len(items))
 	if len(items) == 1 && d.canTakeAlong() {
 		d.offer()
 		outcomes[0] = f(items[0])
-		d.setOffered(process.Writes{})
+		d.setOffered(Writes{})
 	} else {
 		if err := d.storeLog(); err != nil {
 			return err
@@ -56,7 +55,7 @@ func inTurns[T any](d *driver, items []T, f func(T) outcome) (end error) {
 }
 
 // apply brings a step to its next stage after an outcome. An error is the reason why the run must end.
-func (d *driver) apply(o outcome) error {
+func (d *driver) apply(o stepOutcome) error {
 	s := o.step
 	d.setWorking(s, false)
 	s.stage = waiting
@@ -69,12 +68,12 @@ func (d *driver) apply(o outcome) error {
 		s.setRow(o.row)
 	case s.IsLost(): // its outcome does not count, so it cannot fail the run
 	case o.err == nil && s.Kind == statev1.Step_KIND_STEP:
-		if err := process.CheckResult(s.Name, o.value); err != nil {
+		if err := CheckResult(s.Name, o.value); err != nil {
 			return err
 		}
 		d.setResult(s, s.Ended(o.value, nil), false)
-	case o.err == nil, o.err == process.ErrCut:
-	case errors.Is(o.err, process.ErrStopped) && d.Process.IsDraining(): // the other attempts can still end in time
+	case o.err == nil, o.err == ErrCut:
+	case errors.Is(o.err, ErrStopped) && d.Process.IsDraining(): // the other attempts can still end in time
 	default:
 		return d.judge(o)
 	}
@@ -83,7 +82,7 @@ func (d *driver) apply(o outcome) error {
 }
 
 // judge is apply for an attempt that has failed.
-func (d *driver) judge(o outcome) error {
+func (d *driver) judge(o stepOutcome) error {
 	s := o.step
 	failure, end := s.Judge(o.err, false)
 	switch {
@@ -100,7 +99,7 @@ func (d *driver) judge(o outcome) error {
 	return nil
 }
 
-func (d *driver) setWorking(s *step, works bool) {
+func (d *driver) setWorking(s *Step, works bool) {
 	d.Mu.Lock()
 	defer d.Mu.Unlock()
 	s.IsWorking = works
@@ -111,15 +110,15 @@ func (d *driver) setWorking(s *step, works bool) {
 
 // storeFailures stores the failed attempts with the plans for their retries.
 func (d *driver) storeFailures() error {
-	failures := slices.DeleteFunc(d.failures, func(o outcome) bool { return o.step.stage != queued })
+	failures := slices.DeleteFunc(d.failures, func(o stepOutcome) bool { return o.step.stage != queued })
 	d.failures = nil
 	d.HasWaited.Store(true) // an operator can hurry the retries
 	for _, o := range failures {
 		o.step.isRetry = true
 	}
-	return inTurns(d, failures, func(o outcome) outcome {
+	return inTurns(d, failures, func(o stepOutcome) stepOutcome {
 		row, end := o.step.StoreFailure(o.err)
-		return outcome{step: o.step, row: row, end: end}
+		return stepOutcome{step: o.step, row: row, end: end}
 	})
 }
 
@@ -129,11 +128,11 @@ func (d *driver) look() error {
 	for _, s := range steps {
 		s.condition = s.newCondition()
 	}
-	return inTurns(d, steps, func(s *step) outcome {
+	return inTurns(d, steps, func(s *Step) stepOutcome {
 		c := s.condition
 		var ended *statev1.Step
 		var value []byte
-		err := d.Commit(func(_ context.Context, a process.Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
+		err := d.Commit(func(_ context.Context, a Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
 			ended = a.Step(d.Process.Number, s.Name)
 			if ended.GetEndedNanos() != 0 {
 				return nil, nil
@@ -155,9 +154,9 @@ func (d *driver) look() error {
 			return d.ProgressChanges(a, row, s.Name, ended)
 		})
 		if err != nil {
-			return outcome{step: s, end: err}
+			return stepOutcome{step: s, end: err}
 		}
-		return outcome{step: s, row: ended, value: value}
+		return stepOutcome{step: s, row: ended, value: value}
 	})
 }
 
@@ -166,7 +165,7 @@ func (d *driver) storeAndPoll() error {
 	d.mustPoll = false
 	waits := slices.Collect(maps.Values(d.waits))
 	stored := make([]*statev1.Step, len(waits))
-	err := d.flush(func(_ context.Context, a process.Actor, _ *statev1.StoredTask) ([]journal.Change, error) {
+	err := d.flush(func(_ context.Context, a Actor, _ *statev1.StoredTask) ([]journal.Change, error) {
 		for i, s := range waits {
 			stored[i] = a.Step(d.Process.Number, s.Name)
 		}
@@ -191,17 +190,17 @@ func (d *driver) storeAndPoll() error {
 }
 
 // prepare is called before each attempt.
-func (d *driver) prepare(s *step) {
+func (d *driver) prepare(s *Step) {
 	s.Earlier = s.EarlierFailures()
 	isEnding := d.pass.IsCancelled() || d.pass.IsUndoing()
-	s.compensating = process.Compensating{Process: d.Process.Number, IsEnding: isEnding, HasMore: !d.pass.IsLast(s.of)}
+	s.compensating = Compensating{Process: d.Process.Number, IsEnding: isEnding, HasMore: !d.pass.IsLast(s.of)}
 	d.setWorking(s, true)
 }
 
 // beginAttempts begins the queued Steps, and runs the queued Turns.
 func (d *driver) beginAttempts() error {
 	d.hasAttempted = true
-	var turns []*step
+	var turns []*Step
 	for _, s := range take(&d.attempts) {
 		d.prepare(s)
 		if s.Kind == statev1.Step_KIND_STEP {
@@ -211,12 +210,12 @@ func (d *driver) beginAttempts() error {
 		}
 	}
 
-	return inTurns(d, turns, func(s *step) outcome {
+	return inTurns(d, turns, func(s *Step) stepOutcome {
 		f := s.work().turn
-		row, value, err := s.RunTurn(func(ctx context.Context, a process.Actor) ([]byte, error) {
+		row, value, err := s.RunTurn(func(ctx context.Context, a Actor) ([]byte, error) {
 			return callStep(d.Run, func() ([]byte, error) { return f(ctx, a) })
 		})
-		return outcome{step: s, row: row, value: value, err: err}
+		return stepOutcome{step: s, row: row, value: value, err: err}
 	})
 }
 
@@ -226,18 +225,18 @@ func (d *driver) serveChildren() error {
 	for _, s := range steps {
 		d.prepare(s)
 	}
-	return inTurns(d, steps, func(s *step) outcome {
+	return inTurns(d, steps, func(s *Step) stepOutcome {
 		if s.hasChild() {
 			row, end := s.AskChild(s.isLost.Load())
-			return outcome{step: s, row: row, end: end}
+			return stepOutcome{step: s, row: row, end: end}
 		}
 		row, err := s.StartChild(s.work().start)
-		return outcome{step: s, row: row, err: err}
+		return stepOutcome{step: s, row: row, err: err}
 	})
 }
 
 // beginCall runs the function of a Step beside the driver.
-func (d *driver) beginCall(s *step) {
+func (d *driver) beginCall(s *Step) {
 	invariant.Check(!d.hasUnstored(), "no attempt begins before its entry is stored")
 	outer := d.RootContext
 	if s.isCompensation {
@@ -248,13 +247,13 @@ func (d *driver) beginCall(s *step) {
 	d.running.Add(1)
 
 	f := s.work().call
-	call := process.Call{Yields: d.hasOneAttempt, Func: func(ctx context.Context, key string) ([]byte, error) {
+	call := Call{Yields: d.hasOneAttempt, Func: func(ctx context.Context, key string) ([]byte, error) {
 		return callStep(d.Run, func() ([]byte, error) { return f(ctx, key) })
 	}}
 	go func() {
 		value, err := s.Call(call)
 		d.Mu.Lock()
-		d.returned = append(d.returned, outcome{step: s, value: value, err: err})
+		d.returned = append(d.returned, stepOutcome{step: s, value: value, err: err})
 		d.Mu.Unlock()
 		d.Nudge()
 	}()
@@ -305,14 +304,14 @@ func (d *driver) askQueue() bool {
 // functions fresh variables. The rate of a queue counts each of them.
 func (d *driver) admitRetries() {
 	hasQueue := d.Method.Spec.Options.Queue != nil
-	for len(d.retries) > 0 && d.running.Load() > 0 {
-		s := d.retries[0]
+	for len(d.besides) > 0 && d.running.Load() > 0 {
+		s := d.besides[0]
 		if s.stage == queued {
 			if hasQueue && !d.askQueue() {
 				return
 			}
 			d.enqueueAttempt(s)
 		}
-		d.retries = d.retries[1:]
+		d.besides = d.besides[1:]
 	}
 }

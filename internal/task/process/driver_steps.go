@@ -1,4 +1,4 @@
-package versioned
+package process
 
 import (
 	"cmp"
@@ -10,7 +10,6 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
 
@@ -30,9 +29,8 @@ const (
 	ended
 )
 
-// step is a step without an end in the log. It implements process.Scope. Only the driver uses the fields without a comment about that.
-type step struct {
-	process.Step
+// progress is what the driver knows about a step without an end in the log. Only it uses the fields without a comment about that.
+type progress struct {
 	// of is the step in the script.
 	of    *script.Step
 	stage stage
@@ -45,13 +43,13 @@ type step struct {
 	// isRetry is true if its next attempt follows a failure or a pause in this run.
 	isRetry bool
 	// condition is nil until a Wait has had its first look.
-	condition *process.Condition
+	condition *Condition
 
 	// The driver sets these before an attempt, which reads them.
 	isCompensation bool
 	ctx            context.Context
 	cancel         context.CancelCauseFunc
-	compensating   process.Compensating
+	compensating   Compensating
 
 	// isLost is true if its branch is cancelled. isShielded is true if it goes on all the same, because its child has to end.
 	isLost, isShielded atomic.Bool
@@ -60,25 +58,23 @@ type step struct {
 	changed      chan struct{}
 }
 
-func (s *step) work() *work { return s.of.Work.(*work) }
+func (s *Step) work() *work { return s.of.Work.(*work) }
 
-// Context implements process.Scope.
-func (s *step) Context() context.Context { return s.ctx }
+// Context ends with the run, and when the branch is cancelled.
+func (s *Step) Context() context.Context { return s.ctx }
 
-// IsLost implements process.Scope. It knows of the cancellation of the process before the script does.
-func (s *step) IsLost() bool {
+// IsLost reports whether the branch is cancelled. It knows of the cancellation of the process before the script does.
+func (s *Step) IsLost() bool {
 	isCancelled := !s.isCompensation && s.Run.Cancellation.Err() != nil
 	return (s.isLost.Load() || isCancelled) && !s.isShielded.Load()
 }
 
-// IsCompensation implements process.Scope.
-func (s *step) IsCompensation() bool { return s.isCompensation || s.isShielded.Load() }
+// IsCompensation reports whether the branch follows a cancellation or an error, so that nothing cancels it.
+func (s *Step) IsCompensation() bool { return s.isCompensation || s.isShielded.Load() }
 
-// Compensating implements process.Scope.
-func (s *step) Compensating() *process.Compensating { return new(s.compensating) }
-
-// IsAwaited implements process.Scope.
-func (s *step) IsAwaited() (bool, <-chan struct{}) {
+// IsAwaited reports whether the cancellation of the branch waits for the function of the step. The channel is closed when the answer may
+// change.
+func (s *Step) IsAwaited() (bool, <-chan struct{}) {
 	s.Run.Mu.Lock()
 	defer s.Run.Mu.Unlock()
 	if s.changed == nil {
@@ -87,25 +83,19 @@ func (s *step) IsAwaited() (bool, <-chan struct{}) {
 	return !s.skipsAttempt, s.changed
 }
 
-// NoteEnding implements process.Scope.
-func (s *step) NoteEnding(int64) {}
-
-// ExpectEnd implements process.Scope.
-func (s *step) ExpectEnd() {}
-
 // newStep returns the state of a step that is open in the script.
-func newStep(r *process.Run, of *script.Step) *step {
+func newStep(r *Run, of *script.Step) *Step {
 	w := of.Work.(*work)
-	s := &step{of: of, isCompensation: of.Row.GetIsCompensation(), ctx: r.RootContext}
+	s := &Step{Run: r, Name: of.Name, Kind: of.Row.GetKind(), Options: w.options, ResultType: w.result.Type, Row: of.Row,
+		progress: progress{of: of, isCompensation: of.Row.GetIsCompensation(), ctx: r.RootContext}}
 	if s.isCompensation {
 		s.ctx = r.CodeContext
 	}
-	s.Step = process.Step{Run: r, Scope: s, Name: of.Name, Kind: of.Row.GetKind(), Options: w.options, ResultType: w.result.Type, Row: of.Row}
 	return s
 }
 
 // newCondition returns the condition of a Wait.
-func (s *step) newCondition() *process.Condition {
+func (s *Step) newCondition() *Condition {
 	r, check := s.Run, s.work().check
 	return s.NewCondition(func(actor any) ([]byte, bool, error) {
 		var hasEnded bool
@@ -119,7 +109,7 @@ func (s *step) newCondition() *process.Condition {
 
 // callStep runs the function that the code has given to a step. Its result does not count after a refusal, because it may have ignored the error
 // of a step inside of it.
-func callStep(r *process.Run, f func() ([]byte, error)) (value []byte, _ error) {
+func callStep(r *Run, f func() ([]byte, error)) (value []byte, _ error) {
 	err := script.CallStep(func() (err error) {
 		value, err = f()
 		return err
@@ -127,17 +117,17 @@ func callStep(r *process.Run, f func() ([]byte, error)) (value []byte, _ error) 
 	return value, cmp.Or(r.Refusal(), err)
 }
 
-func (s *step) setRow(row *statev1.Step) {
+func (s *Step) setRow(row *statev1.Step) {
 	s.Run.Mu.Lock()
 	defer s.Run.Mu.Unlock()
 	s.Row = row
 }
 
 // hasChild reports whether the step is an Await whose child may run.
-func (s *step) hasChild() bool { return s.Row.GetChild() != nil && !s.Row.GetChild().GetIsPostponed() }
+func (s *Step) hasChild() bool { return s.Row.GetChild() != nil && !s.Row.GetChild().GetIsPostponed() }
 
 // lose notes that the branch of the step is cancelled, and ends its attempt.
-func (s *step) lose(isAwaited bool) {
+func (s *Step) lose(isAwaited bool) {
 	s.Run.Mu.Lock()
 	s.skipsAttempt = !isAwaited
 	if s.changed != nil {
@@ -148,25 +138,25 @@ func (s *step) lose(isAwaited bool) {
 
 	s.isLost.Store(true)
 	if s.stage == running {
-		s.cancel(process.ErrNotNeeded)
+		s.cancel(ErrNotNeeded)
 	}
 }
 
 // agenda has the steps that need something from the driver. A step in a list that is not queued any more has been cancelled.
 type agenda struct {
 	// results have ended. failures have an attempt whose failure has to be stored.
-	results  []*step
-	failures []outcome
+	results  []*Step
+	failures []stepOutcome
 	// looks are Waits that have to look at the actor. children are Awaits that have to start their child, or to ask it.
-	looks, children []*step
-	// attempts are Steps and Turns that can begin. retries can do so only beside a running attempt.
-	attempts, retries []*step
+	looks, children []*Step
+	// attempts are Steps and Turns that can begin. besides are retries, which can do so only beside a running attempt.
+	attempts, besides []*Step
 	timers            timers
 }
 
 // take empties a list, and returns its steps that are still queued. They are waiting then.
-func take(list *[]*step) []*step {
-	steps := slices.DeleteFunc(*list, func(s *step) bool { return s.stage != queued })
+func take(list *[]*Step) []*Step {
+	steps := slices.DeleteFunc(*list, func(s *Step) bool { return s.stage != queued })
 	*list = nil
 	for _, s := range steps {
 		s.stage = waiting
@@ -190,21 +180,21 @@ func (d *driver) takeChanged() {
 	}
 }
 
-func (d *driver) add(s *step) {
+func (d *driver) add(s *Step) {
 	if s.Kind == statev1.Step_KIND_WAIT {
 		d.waits[s.Name] = s
 	}
 	d.Mu.Lock()
 	defer d.Mu.Unlock()
 	d.open[s.Name] = s
-	s.IsWaiting = !process.IsAttempted(s.Kind)
+	s.IsWaiting = !IsAttempted(s.Kind)
 	if s.IsWaiting {
 		d.HasWaited.Store(true)
 	}
 }
 
 // remove forgets a step that ends in the script.
-func (d *driver) remove(s *step) {
+func (d *driver) remove(s *Step) {
 	if s.Kind == statev1.Step_KIND_WAIT {
 		delete(d.waits, s.Name)
 		d.Process.Unregister(s.Name)
@@ -218,7 +208,7 @@ func (d *driver) remove(s *step) {
 }
 
 // schedule puts a step where its row says. It is called after each change of a step, and may be called more often.
-func (d *driver) schedule(s *step) {
+func (d *driver) schedule(s *Step) {
 	if s.stage == running || s.stage == ended {
 		return
 	}
@@ -242,7 +232,7 @@ func (d *driver) schedule(s *step) {
 }
 
 // scheduleAtDue is schedule for a step whose next event has a time.
-func (d *driver) scheduleAtDue(s *step) {
+func (d *driver) scheduleAtDue(s *Step) {
 	due := s.Row.GetDueNanos()
 	d.Mu.Lock()
 	plan := d.Plans[s.Name]
@@ -265,13 +255,13 @@ func (d *driver) scheduleAtDue(s *step) {
 	case s.Kind == statev1.Step_KIND_WAIT:
 		s.enqueue(&d.looks)
 	case s.isRetry && plan != nil:
-		s.enqueue(&d.retries)
+		s.enqueue(&d.besides)
 	default:
 		d.enqueueAttempt(s)
 	}
 }
 
-func (d *driver) enqueueAttempt(s *step) {
+func (d *driver) enqueueAttempt(s *Step) {
 	if s.Kind == statev1.Step_KIND_CALL {
 		s.enqueue(&d.children)
 	} else {
@@ -279,7 +269,7 @@ func (d *driver) enqueueAttempt(s *step) {
 	}
 }
 
-func (s *step) enqueue(list *[]*step) {
+func (s *Step) enqueue(list *[]*Step) {
 	s.stage = queued
 	*list = append(*list, s)
 }
@@ -288,7 +278,7 @@ func (s *step) enqueue(list *[]*step) {
 //
 // A step gets no new result once the process is cancelled. Results come before the cancellation in the script, so the code could return
 // without its compensations. The step stays open, and ends when the script has cancelled it.
-func (d *driver) setResult(s *step, row *statev1.Step, isStored bool) {
+func (d *driver) setResult(s *Step, row *statev1.Step, isStored bool) {
 	awaitsCancellation := s.IsLost() && !s.isLost.Load()
 	if awaitsCancellation && !isStored {
 		return
@@ -299,7 +289,7 @@ func (d *driver) setResult(s *step, row *statev1.Step, isStored bool) {
 }
 
 // resultTime returns the time that orders the results which are there at once.
-func (s *step) resultTime() int64 {
+func (s *Step) resultTime() int64 {
 	if s.Kind == statev1.Step_KIND_SLEEP || s.result.GetElapsed() {
 		return s.Row.GetDueNanos()
 	}
@@ -308,7 +298,7 @@ func (s *step) resultTime() int64 {
 
 // cutUnlessCertain replaces the result of a lost step by its cancellation. A stored Turn and the answer of a child stay, because their effects
 // are certain, and the code may add the compensation after them.
-func (s *step) cutUnlessCertain(now int64) {
+func (s *Step) cutUnlessCertain(now int64) {
 	hasEffect := s.Kind == statev1.Step_KIND_TURN || s.Kind == statev1.Step_KIND_CALL
 	if hasEffect && s.isStored {
 		return
@@ -322,7 +312,7 @@ func (s *step) cutUnlessCertain(now int64) {
 // timer is a time at which a step is scheduled again. It is outdated unless the step has it as wakesAt.
 type timer struct {
 	at   int64
-	step *step
+	step *Step
 }
 
 // timers implements heap.Interface.

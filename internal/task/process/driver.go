@@ -1,4 +1,4 @@
-package versioned
+package process
 
 import (
 	"cmp"
@@ -9,33 +9,13 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/task/script"
 )
 
 // This file has the loop of a run.
 
-// engine implements process.Engine.
-type engine struct {
-	// unversioned may be nil.
-	unversioned process.Engine
-}
-
-// New returns the engine of a method. unversioned runs its processes without a version. It is nil if the method has none.
-func New(unversioned process.Engine) process.Engine { return engine{unversioned} }
-
-// NewDriver implements process.Engine.
-func (e engine) NewDriver(r *process.Run, steps map[string]*statev1.Step) process.Driver {
-	if r.Row.GetMessage().GetVersion() == 0 && e.unversioned != nil {
-		return e.unversioned.NewDriver(r, steps)
-	}
-	version, _ := r.Method.VersionFor(r.Row, len(steps) > 0)
-	return newDriver(r, version, steps)
-}
-
-// driver implements process.Driver. Only the goroutine of Execute uses the fields without a comment about that.
+// driver leads a run. Only the goroutine of Execute uses the fields without a comment about that.
 type driver struct {
-	*process.Run
+	*Run
 	version uint32
 	pass    *pass
 	log     log
@@ -44,7 +24,7 @@ type driver struct {
 
 	agenda
 	// waits has the open Waits. mustPoll is true if another turn may have ended one.
-	waits    map[string]*step
+	waits    map[string]*Step
 	mustPoll bool
 	// changed and retried are Run.Changed and Run.Retried when the driver has last looked at them.
 	changed <-chan struct{}
@@ -58,27 +38,31 @@ type driver struct {
 	running atomic.Int32
 
 	// Run.Mu guards the other fields. Only the driver changes open, so it reads it without the lock.
-	open     map[string]*step
-	returned []outcome
-	offered  process.Writes
+	open     map[string]*Step
+	returned []stepOutcome
+	// offered is what the next commit stores besides its own changes.
+	offered Writes
 	// isBlocked is true while the driver has nothing to do.
 	isBlocked bool
 }
 
-func newDriver(r *process.Run, version uint32, steps map[string]*statev1.Step) *driver {
+func newDriver(r *Run, version uint32, steps map[string]*statev1.Step) *driver {
 	if steps == nil {
 		steps = make(map[string]*statev1.Step)
 	}
-	return &driver{Run: r, version: version, log: log{rows: steps}, stored: headerOf(r.Row), waits: make(map[string]*step),
-		open: make(map[string]*step)}
+	return &driver{Run: r, version: version, log: log{rows: steps}, stored: headerOf(r.Row), waits: make(map[string]*Step),
+		open: make(map[string]*Step)}
 }
 
-// Execute implements process.Driver.
+// Execute runs the code, and returns why the run has ended: ErrDone, ErrWaits, ErrYields, ErrStopped, ErrAgain, a pause, a stop, or a failure.
 func (d *driver) Execute() error {
 	defer d.EndCode()
 	if d.Search != nil {
 		d.findConditions()
-		return process.ErrWaits
+		return ErrWaits
+	}
+	if !journal.HasLog(d.Row) {
+		return d.migrate()
 	}
 
 	d.Mu.Lock()
@@ -113,11 +97,11 @@ func (d *driver) advance() error {
 	case isCancelled:
 		return d.cancel()
 	case d.pass.IsDone():
-		return process.ErrDone
+		return ErrDone
 	case len(d.failures) > 0:
 		return d.storeFailures()
 	case d.Process.IsDraining() && d.running.Load() == 0:
-		return process.ErrStopped
+		return ErrStopped
 	case d.mustStoreFirst():
 		return d.storeAndPoll()
 	case d.Process.IsDraining():
@@ -138,7 +122,7 @@ func (d *driver) advance() error {
 func (d *driver) collect() error {
 	err := d.takeReturned()
 	if d.Context.Err() != nil {
-		return process.ErrStopped
+		return ErrStopped
 	}
 
 	d.Mu.Lock()
@@ -198,7 +182,7 @@ func (d *driver) giveResults() error {
 			return err
 		}
 	}
-	slices.SortFunc(d.results, func(x, y *step) int {
+	slices.SortFunc(d.results, func(x, y *Step) int {
 		return cmp.Or(cmp.Compare(x.resultTime(), y.resultTime()), cmp.Compare(x.Row.GetBegins(), y.Row.GetBegins()))
 	})
 
@@ -225,7 +209,7 @@ func (d *driver) giveResults() error {
 
 // followsCancellation reports whether a child has answered after a cancellation that the script does not have yet. No other result is
 // stored after a cancellation.
-func (d *driver) followsCancellation(s *step) bool {
+func (d *driver) followsCancellation(s *Step) bool {
 	cancelled := d.Row.GetMessage().GetCancelledNanos()
 	isLater := cancelled != 0 && s.resultTime() > cancelled
 	return isLater && s.Kind == statev1.Step_KIND_CALL && d.pass.MayCancel()
@@ -282,7 +266,7 @@ func (d *driver) block() error {
 	}
 
 	var over <-chan time.Time
-	if wait != process.Never {
+	if wait != Never {
 		timer := time.NewTimer(wait)
 		defer timer.Stop()
 		over = timer.C
@@ -312,13 +296,13 @@ func (d *driver) block() error {
 // patience returns how long the run waits for something to happen, and how it ends after that.
 func (d *driver) patience() (time.Duration, error) {
 	if d.running.Load() > 0 {
-		return process.Never, nil
+		return Never, nil
 	}
 	if len(d.attempts) > 0 && d.HasPassedQueue {
-		return 0, process.ErrYields
+		return 0, ErrYields
 	}
 	if len(d.attempts) > 0 {
-		return d.untilIdleFor(queueTime), process.ErrYields
+		return d.untilIdleFor(queueTime), ErrYields
 	}
 	if pause := d.pause(); pause != nil {
 		return 0, pause
@@ -327,9 +311,9 @@ func (d *driver) patience() (time.Duration, error) {
 	// A queue has to admit what follows the wait. Operators can only skip a wait that is stored.
 	mayLinger := d.Method.Spec.Options.Queue == nil && !d.Process.SkipsWaits && !d.Process.Places.IsCrowded()
 	if !mayLinger || d.sleepsLong() {
-		return 0, process.ErrWaits
+		return 0, ErrWaits
 	}
-	return d.untilIdleFor(lingerTime), process.ErrWaits
+	return d.untilIdleFor(lingerTime), ErrWaits
 }
 
 // untilIdleFor returns the time until no step has begun or ended for a while.
@@ -349,7 +333,7 @@ func (d *driver) pause() error {
 	if len(d.Plans) == 0 {
 		return nil
 	}
-	return process.Pause(slices.Collect(maps.Values(d.Plans)))
+	return Pause(slices.Collect(maps.Values(d.Plans)))
 }
 
 func (d *driver) setBlocked(isBlocked bool) {
@@ -364,47 +348,14 @@ func (d *driver) setBlocked(isBlocked bool) {
 // findConditions is the work of a search.
 func (d *driver) findConditions() {
 	p := newPass(d.Run, d.version, &d.log)
-	err := p.replay()
-	_ = p.close() // a run reports a deferred step
-	if err != nil {
+	if err := p.replay(); err != nil {
+		_ = p.close() // a run reports a deferred step
 		return
 	}
+	defer p.park()
 	for _, of := range p.Open() {
 		if of.Row.GetKind() == statev1.Step_KIND_WAIT {
 			d.ReportCondition(newStep(d.Run, of).newCondition())
 		}
 	}
 }
-
-// Active implements process.Driver.
-func (d *driver) Active(yield func(*process.Step) bool) {
-	for _, s := range d.open {
-		if !yield(&s.Step) {
-			return
-		}
-	}
-}
-
-// Unsaved implements process.Driver.
-func (d *driver) Unsaved() process.Writes { return d.offered }
-
-// OnlyWaits implements process.Driver.
-func (d *driver) OnlyWaits(bool) bool { return d.isBlocked }
-
-// MayReach implements process.Driver. The code has come to all stored steps.
-func (d *driver) MayReach(string) bool { return true }
-
-// IsInStep implements process.Driver.
-func (d *driver) IsInStep() bool { return script.IsInStep() }
-
-// NoteStored implements process.Driver. The next run reads all rows again.
-func (d *driver) NoteStored(string, *statev1.Step) {}
-
-// Held implements process.Driver. The begin of each step is stored, so nobody needs it.
-func (d *driver) Held() (string, *statev1.Step) { return "", nil }
-
-// StoreBegun implements process.Driver. The begin of each attempt is stored.
-func (d *driver) StoreBegun() {}
-
-// BegunChanges implements process.Driver. The begin of each attempt is stored.
-func (d *driver) BegunChanges(*journal.Actor) []journal.Change { return nil }
