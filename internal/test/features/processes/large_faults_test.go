@@ -21,20 +21,17 @@ func TestFreshResultKeepsOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		var hasReleased, hasResult atomic.Bool
 		l := startLibrary(t, func(p *process, _ *blob) error {
-			first := make(chan string, 2)
-			go func() {
+			order := orderOfEnds(p, "both", func(p *process) error {
 				cajun.Wait(p, "large", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return content(1, mib), yes })
-				first <- "large"
 				hasResult.Store(true)
-			}()
-			go func() {
-				_ = p.Step("slow", func(context.Context, string) error {
+				return nil
+			}, func(p *process) error {
+				return p.Step("slow", func(context.Context, string) error {
 					until(t, "the release", hasReleased.Load)
 					return nil
 				})
-				first <- "slow"
-			}()
-			if winner, _ := <-first, <-first; winner != "large" {
+			})
+			if order != "[0 1]" {
 				return cajun.Final(errors.New("the later result has come first"))
 			}
 			return nil
@@ -137,31 +134,6 @@ func TestSearchBehindReads(t *testing.T) {
 				crash(l.Cluster)
 				disturb(l)
 				l.wantEnds(1)
-			})
-		})
-	}
-}
-
-// TestStoredResultAfterEndOfRun has a goroutine that reaches a stored step when its run has ended. It still gets the result.
-func TestStoredResultAfterEndOfRun(t *testing.T) {
-	for _, size := range []int{1, mib} {
-		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				var runs atomic.Int64
-				late := make(chan error, 1)
-				l := startLibrary(t, func(p *process, _ *blob) error {
-					done := make(chan error, 1)
-					hasEnded := make(chan bool)
-					go func() { <-hasEnded; done <- fetch(p, "stored", content(1, size)) }()
-					if runs.Add(1) == 1 {
-						close(hasEnded)
-						return errors.Join(<-done, errors.New("again"))
-					}
-					defer func() { close(hasEnded); late <- <-done }()
-					return fetch(p, "", nil) // a mistake
-				}, cajun.WithProcessReplay(false))
-				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-				l.must(<-late)
 			})
 		})
 	}

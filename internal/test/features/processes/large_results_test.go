@@ -151,16 +151,13 @@ func TestManyResults(t *testing.T) {
 	})
 }
 
-// TestSlowReadKeepsOrder lets the read of the first result fail for longer than a run waits for its goroutines.
+// TestSlowReadKeepsOrder lets the read of the first result fail for long, while the second one is at hand.
 func TestSlowReadKeepsOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		l := startLibrary(t, func(p *process, _ *blob) error {
-			first := make(chan string, 2)
-			go func() { _ = fetch(p, "large", content(1, mib)); first <- "large" }()
-			go func() { p.Sleep("pause", time.Second); first <- "pause" }()
-			winner, _ := <-first, <-first
+			order := orderOfEnds(p, "both", func(p *process) error { return fetch(p, "large", content(1, mib)) }, pausing("pause", time.Second))
 			p.Sleep("later", 20*time.Second)
-			if winner != "large" {
+			if order != "[0 1]" {
 				return cajun.Final(errors.New("the results have changed their order"))
 			}
 			return nil
@@ -176,7 +173,7 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 	})
 }
 
-// TestSlowReadIsNoWait lets the code read for long, while a goroutine waits. The run must not end as if it were idle.
+// TestSlowReadIsNoWait lets the code read for long, while another branch waits. The run must not end as if it were idle.
 func TestSlowReadIsNoWait(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
@@ -184,13 +181,11 @@ func TestSlowReadIsNoWait(t *testing.T) {
 		var runs atomic.Int64
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			runs.Add(1)
-			released := make(chan bool, 1)
-			go func() { awaitRelease(p); released <- true }()
-			err := fetch(p, "large", content(1, mib))
-			p.Sleep("pause", 10*time.Second)
-			err = errors.Join(err, p.Step("next", func(context.Context, string) error { hasGoneOn.Store(true); return nil }))
-			<-released
-			return err
+			return cajun.All(p, "both", 0, func(p *process) error { awaitRelease(p); return nil }, func(p *process) error {
+				err := fetch(p, "large", content(1, mib))
+				p.Sleep("pause", 10*time.Second)
+				return errors.Join(err, p.Step("next", func(context.Context, string) error { hasGoneOn.Store(true); return nil }))
+			})
 		}, cajun.WithProcessReplay(false))
 		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
 		sleeps(t, l.Cluster, l.pid)

@@ -328,7 +328,7 @@ func TestChangedType(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		var mu sync.Mutex
 		runs := 0
-		c, _ := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
+		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			mu.Lock()
 			runs++
 			first := runs == 1
@@ -340,8 +340,9 @@ func TestChangedType(t *testing.T) {
 			_, err := cajun.Step(p, "x", func(context.Context, string) (int, error) { return 1, nil })
 			return setEnd(p, fmt.Sprint("wrong: ", err))
 		})
-		if l := letter(t, c); l.Attempts != 1 {
-			t.Errorf("the dead letter is %+v", l)
+		wantStop(t, c, `"x"`, "cannot read it as int")
+		if s := stateOf(t, pid); len(s.GetFields()) > 0 {
+			t.Errorf("the state is %v", s)
 		}
 	})
 }

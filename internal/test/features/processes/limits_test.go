@@ -5,9 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
@@ -27,26 +26,8 @@ func TestLimits(t *testing.T) {
 			}
 			return nil
 		},
-		"has 10000 steps, and no more are stored": func(p *process) error {
-			var all sync.WaitGroup
-			full := make(chan bool)
-			var running atomic.Int64
-			for i := range cajun.MaxSteps {
-				all.Go(func() {
-					_ = p.Step(fmt.Sprint(i), func(context.Context, string) error {
-						running.Add(1)
-						<-full
-						return errors.New("not stored")
-					})
-				})
-			}
-			all.Go(func() {
-				defer close(full)
-				until(t, "all other steps run", func() bool { return running.Load() == cajun.MaxSteps })
-				_ = p.Step("one more", func(context.Context, string) error { return nil })
-			})
-			all.Wait()
-			return nil
+		"has 10000 steps": func(p *process) error { // none of them has a result
+			return cajun.All(p, "all", 0, each(cajun.MaxSteps, func(p *process, i int) error { return busy(p, fmt.Sprint(i), time.Hour) })...)
 		},
 		"the turn cannot be stored": func(p *process) error {
 			return p.Turn("x", func(_ context.Context, o *order) error { return o.set("x", strings.Repeat("x", 2<<20)) })
@@ -86,19 +67,16 @@ func TestLargeState(t *testing.T) {
 			if err == nil || len(err.Error()) < 10_000 {
 				return cajun.Final(fmt.Errorf("the error is %w", err))
 			}
-			var all sync.WaitGroup
-			for i := range 4 {
-				all.Go(func() {
-					got, _ := cajun.Wait(p, fmt.Sprint("approval ", i), 30*day, func(o *order) (string, bool) {
-						_, answered := approved(o)
-						return large, answered
-					})
-					if got != large {
-						t.Errorf("a wait returns %d bytes", len(got))
-					}
+			_ = cajun.All(p, "all", 0, each(4, func(p *process, i int) error {
+				got, _ := cajun.Wait(p, fmt.Sprint("approval ", i), 30*day, func(o *order) (string, bool) {
+					_, answered := approved(o)
+					return large, answered
 				})
-			}
-			all.Wait()
+				if got != large {
+					t.Errorf("a wait returns %d bytes", len(got))
+				}
+				return nil
+			})...)
 			return p.Turn("empty", func(_ context.Context, o *order) error { return errors.Join(o.set("x", 1), o.set("end", 1)) })
 		}, cajun.WithProcessReplay(false))
 		until(t, "it waits", func() bool { return strings.Count(shown(t, c, pid), "approval") == 4 })

@@ -62,20 +62,6 @@ func TestStepWaitsForCodeBehindFirst(t *testing.T) {
 	}
 }
 
-func TestStepAroundFirstRunsOnce(t *testing.T) {
-	for name, race := range races() {
-		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				s := newServices()
-				startOne(t, func(p *process) error {
-					return errors.Join(p.Step("outer", func(context.Context, string) error { s.call("outer", ""); return race(p, "race") }), s.note(p, "end"))
-				})
-				s.want(t, 5*time.Second, map[string]int{"outer": 1, "end": 1})
-			})
-		})
-	}
-}
-
 // TestManyRacesInOneRun counts runs, because each one goes through all earlier races.
 func TestManyRacesInOneRun(t *testing.T) {
 	for name, race := range races() {
@@ -90,9 +76,9 @@ func TestManyRacesInOneRun(t *testing.T) {
 				startOne(t, func(p *process) error {
 					runs.Add(1)
 					return errors.Join(cajun.All(p, "all", 4, all...), s.note(p, "end"))
-				})
+				}, cajun.WithProcessReplay(false))
 				s.want(t, time.Minute, map[string]int{"end": 1})
-				if runs.Load() > 3 { // a test cluster adds one after All, and one at the end
+				if runs.Load() != 1 {
 					t.Errorf("the process has had %d runs", runs.Load())
 				}
 			})
@@ -129,21 +115,19 @@ func TestHedgesWithResultsAtOnce(t *testing.T) {
 	})
 }
 
-// TestLoserWaitsForWinner has time limits that begin after the first step of the work. A later run must not wait for each of them.
-func TestLoserWaitsForWinner(t *testing.T) {
+// TestReplayOfManyLosers has time limits that begin after the first step of the work. A later run must not wait for each of them.
+func TestReplayOfManyLosers(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			limits := 0
 			for i := range 40 {
-				begun := make(chan struct{})
 				if _, err := cajun.First(p, fmt.Sprint(i), func(p *process) error {
 					err := d.step(p, fmt.Sprint("connect ", i), 0)
-					close(begun)
 					return errors.Join(err, d.step(p, fmt.Sprint("work ", i), time.Second))
 				}, func(p *process) error {
-					<-begun
+					p.Sleep(fmt.Sprint("delay ", i), 100*time.Millisecond)
 					limits++
 					p.Sleep(fmt.Sprint("limit ", i), day)
 					return nil

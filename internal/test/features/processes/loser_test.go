@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -30,15 +29,16 @@ func TestCrashWhileLoserCompensates(t *testing.T) {
 	})
 }
 
-// TestResultOfDeferredStepInLoser has a branch that loses in its first wait. Later runs must set its variable, too.
-func TestResultOfDeferredStepInLoser(t *testing.T) {
+// TestResultOfCompensationInLoser has a branch that loses in its first wait. Later runs must set its variable, too.
+func TestResultOfCompensationInLoser(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		_, pid := startOne(t, func(p *process) error {
 			receipt := "none"
 			_, _ = cajun.First(p, "race", func(p *process) error {
-				defer func() {
-					receipt, _ = cajun.Step(p, "release", func(context.Context, string) (string, error) { return "released", nil })
-				}()
+				p.Compensate(func(p *process) (err error) {
+					receipt, err = cajun.Step(p, "release", func(context.Context, string) (string, error) { return "released", nil })
+					return err
+				})
 				return stopped(p)
 			}, func(p *process) error { p.Sleep("limit", time.Second); return nil })
 			p.Sleep("new run", 10*time.Second)
@@ -82,10 +82,10 @@ func hedges(d *diary) map[string]func(*process, *string) error {
 		"several steps": func(p *process, a *string) error {
 			return first(p, "hedge",
 				func(p *process) error {
-					return errors.Join(ask(a, "quick", time.Second)(p), d.step(p, "check", 2*time.Second))
+					return errors.Join(d.step(p, "check", 2*time.Second), ask(a, "quick", time.Second)(p))
 				},
 				func(p *process) error {
-					return errors.Join(ask(a, "slow", 2*time.Second)(p), d.step(p, "never", time.Minute))
+					return errors.Join(ask(a, "slow", 2500*time.Millisecond)(p), d.step(p, "never", time.Minute))
 				})
 		},
 		"compensated": func(p *process, a *string) error {
@@ -97,7 +97,7 @@ func hedges(d *diary) map[string]func(*process, *string) error {
 	}
 }
 
-// TestWinnerKeepsItsVariable has losers that set the variable after the winner. A step that runs beside First must not be repeated.
+// TestWinnerKeepsItsVariable has losers whose steps end during or after the last one of the winner. A step that runs beside First must not be repeated.
 func TestWinnerKeepsItsVariable(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	type branch = func(*process) error
@@ -107,12 +107,6 @@ func TestWinnerKeepsItsVariable(t *testing.T) {
 		"First": func(p *process, hedge, other branch) error {
 			_, err := cajun.First(p, "outer", hedge, func(p *process) error { p.Sleep("limit", day); return nil })
 			return errors.Join(err, other(p))
-		},
-		"goroutine": func(p *process, hedge, other branch) error {
-			return together(func() error { return hedge(p) }, func() error { return other(p) })
-		},
-		"step": func(p *process, hedge, other branch) error {
-			return errors.Join(p.Step("outer", func(context.Context, string) error { return hedge(p) }), other(p))
 		},
 	} {
 		for name := range hedges(nil) {
@@ -132,14 +126,14 @@ func TestWinnerKeepsItsVariable(t *testing.T) {
 						}), s.failing(p, "end", 1, time.Second))
 					}, mode)
 					s.want(t, 30*time.Second, map[string]int{"use quick": 1, "use slow": 0, "other": 1, "end": 2})
-					d.want(t, 0, map[string]string{"several steps": "check", "compensated": "void slow"}[name])
+					d.want(t, 0, map[string]string{"several steps": "check", "compensated": "void quick"}[name])
 				})
 			})
 		}
 	}
 }
 
-// TestVariableBeforeFirstStep has a backup that begins after a delay, and loses.
+// TestVariableBeforeFirstStep has a backup that begins after a delay, and loses. What it has written stays, in each run.
 func TestVariableBeforeFirstStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
@@ -153,11 +147,11 @@ func TestVariableBeforeFirstStep(t *testing.T) {
 				})
 			return errors.Join(err, d.step(p, fmt.Sprint("via ", via.Load()), 0))
 		}, mode)
-		d.want(t, time.Minute, "a, via a")
+		d.want(t, time.Minute, "a, via b")
 	})
 }
 
-// TestBesideWaitingFirst has a First that waits for a new run, beside two branches of which one always works.
+// TestBesideWaitingFirst has a First with a loser that has a result, beside two branches of which one always works.
 func TestBesideWaitingFirst(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for _, stops := range []bool{false, true} {
@@ -177,13 +171,11 @@ func TestBesideWaitingFirst(t *testing.T) {
 					func(p *process) error { return hedges(d)["several steps"](p, &answer) })
 				return errors.Join(err, s.note(p, "use "+answer))
 			}, mode)
-			limit := 2 * time.Minute
-			s.want(t, 5*time.Second, map[string]int{"use slow": 0})
+			s.want(t, 5*time.Second, map[string]int{"use slow": 0, "use quick": 1})
 			if stops {
 				answer(t, pid, true)
-				limit = time.Second
 			}
-			s.want(t, limit, map[string]int{"use quick": 1})
+			s.want(t, 2*time.Minute, map[string]int{"use slow": 0, "use quick": 1})
 			c.Kill(0)
 		}
 	})
@@ -203,49 +195,25 @@ func TestTimeLimitBesideStep(t *testing.T) {
 	})
 }
 
-// TestLateResultInCancelledAll checks that each run has the result, and that it is compensated.
+// TestLateResultInCancelledAll checks that no run has the result, and that the compensation waits for the step.
 func TestLateResultInCancelledAll(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
 		s := newServices()
 		startOne(t, func(p *process) error {
-			var receipt string
+			receipt := "nothing"
 			p.Compensate(func(p *process) error { return s.failing(p, "end "+receipt, 1, time.Second) })
 			return cajun.All(p, "all", 0, func(p *process) error { p.Sleep("moment", time.Second); return errBusy }, func(p *process) error {
 				p.Compensate(func(p *process) error { return d.step(p, "void "+receipt, 0) })
-				receipt, _ = deaf(p, "charge", 5*time.Second)
+				receipt, _ = cajun.Step(p, "charge", func(_ context.Context, key string) (string, error) {
+					time.Sleep(5 * time.Second)
+					d.write("charge", key)
+					return "receipt", nil
+				})
 				return nil
 			})
 		}, mode)
-		s.want(t, time.Minute, map[string]int{"end charge": 2})
-		d.want(t, 0, "void charge")
-	})
-}
-
-// TestIsNewInEarlierLosers deploys a new step before a wait that has lost in two rounds.
-func TestIsNewInEarlierLosers(t *testing.T) {
-	neutral.Except(t, neutral.NoMetrics)
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		s := newServices()
-		isDeployed := new(atomic.Bool)
-		c, pid := startOne(t, func(p *process) error {
-			waits := 0
-			for i := range 2 {
-				_, _ = cajun.First(p, fmt.Sprint(i), func(p *process) error { return s.note(p, fmt.Sprint("work ", i)) }, func(p *process) error {
-					if isDeployed.Load() && p.IsNew("remind") {
-						_ = s.note(p, "remind")
-					}
-					waits++
-					p.Sleep(fmt.Sprint("limit ", i), day)
-					return nil
-				})
-			}
-			cajun.Wait(p, "approval", day, approved)
-			return s.note(p, fmt.Sprint("waits: ", waits))
-		}, mode)
-		sleeps(t, c, pid)
-		isDeployed.Store(true)
-		answer(t, pid, true)
-		s.want(t, time.Second, map[string]int{"waits: 2": 1, "remind": 0})
+		s.want(t, time.Minute, map[string]int{"end nothing": 2})
+		d.want(t, 0, "charge, void nothing")
 	})
 }

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 )
 
@@ -55,17 +54,15 @@ func mendDuringCompensations(t *testing.T, rest func(*diary, *process) error, in
 	time.Sleep(at)
 	isMended.Store(true)
 	crash(c)
-	if in != "method" { // a branch needs the earlier code
-		time.Sleep(20 * time.Second)
-		isMended.Store(false)
-	}
+	wantStop(t, c)
+	isMended.Store(false)
 	d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
 	wantNoProcess(t, c, pid)
 }
 
 // TestReplyAfterMendedFailure also has a cancelled process, whose new code lacks the step at which it has ended.
 func TestReplyAfterMendedFailure(t *testing.T) {
-	for _, code := range []string{"aborted", "canceled"} {
+	for _, code := range []string{errBusy.Error(), "canceled"} {
 		t.Run(code, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				var isMended atomic.Bool
@@ -88,6 +85,9 @@ func TestReplyAfterMendedFailure(t *testing.T) {
 				d.want(t, 15*time.Second, "flight, hotel, undo hotel")
 				isMended.Store(true)
 				restart(c, pid)
+				wantStopOf(t, c, agents, "a", `"check"`)
+				d.want(t, time.Minute, "flight, hotel, undo hotel")
+				isMended.Store(false)
 				if got := reply(); !strings.Contains(got, code) {
 					t.Errorf("the caller gets %s", got)
 				}
@@ -125,7 +125,9 @@ func TestMendedDuringCancellation(t *testing.T) {
 					time.Sleep(at)
 					isMended.Store(true)
 					crash(c)
-					d.want(t, time.Minute, "flight, hotel, undo hotel, undo flight")
+					wantStop(t, c, `"check"`)
+					isMended.Store(false)
+					d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
 					wantNoProcess(t, c, pid)
 				})
 			})
@@ -133,7 +135,7 @@ func TestMendedDuringCancellation(t *testing.T) {
 	}
 }
 
-// TestCancelWhileLoserCompensates has a process whose work is done. The compensations of its loser undo none of it.
+// TestCancelWhileLoserCompensates cancels a process whose First has chosen, but not returned. The winner is undone after the loser.
 func TestCancelWhileLoserCompensates(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
@@ -143,46 +145,38 @@ func TestCancelWhileLoserCompensates(t *testing.T) {
 		}, mode)
 		d.want(t, 5*time.Second, "flight, train")
 		cancelOrder(t, pid)
-		d.want(t, time.Minute, "flight, train, undo hotel, undo flight")
+		d.want(t, time.Minute, "flight, train, undo hotel, undo flight, undo train")
 		wantNoProcess(t, c, pid)
 	})
 }
 
-// TestResendOfMendedFailure has a process that has become a dead letter in the middle of its compensations.
+// TestResendOfMendedFailure has a process that has become a dead letter in the middle of its compensations. It must not go on with
+// other work, even if its method does not fail any more.
 func TestResendOfMendedFailure(t *testing.T) {
-	for name, rest := range map[string]func(*diary, *process) error{
-		"step": func(d *diary, p *process) error { return d.step(p, "car", 0) },
-		"IsNew": func(d *diary, p *process) error {
-			if !p.IsNew("lenient") {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		var isMended, isLenient atomic.Bool
+		d := new(diary)
+		c, pid := startOne(t, func(p *process) error {
+			p.Compensate(func(p *process) error {
+				if !isMended.Load() {
+					return errBusy
+				}
+				return d.step(p, "refund", 0)
+			})
+			if err := d.book(p, "hotel", 0); err != nil || !isLenient.Load() {
 				return errBusy
 			}
-			return d.book(p, "car", 0)
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				var isMended atomic.Bool
-				d := new(diary)
-				c, pid := startOne(t, func(p *process) error {
-					p.Compensate(func(p *process) error {
-						if !isMended.Load() {
-							return errBusy
-						}
-						return d.step(p, "refund", 0)
-					})
-					if err := d.book(p, "hotel", 0); err != nil || !isMended.Load() {
-						return errBusy
-					}
-					return rest(d, p)
-				}, mode)
-				d.want(t, 20*time.Second, "hotel, undo hotel")
-				isMended.Store(true)
-				resendAll(t, c)
-				d.want(t, 20*time.Second, "hotel, undo hotel, refund")
-				wantNoProcess(t, c, pid)
-			})
-		})
-	}
+			return d.step(p, "car", 0)
+		}, mode)
+		d.want(t, 20*time.Second, "hotel, undo hotel")
+		isMended.Store(true)
+		isLenient.Store(true)
+		resendAll(t, c)
+		wantStop(t, c, `"undo hotel"`, `"car"`)
+		isLenient.Store(false)
+		d.want(t, 2*time.Minute, "hotel, undo hotel, refund")
+		wantNoProcess(t, c, pid)
+	})
 }
 
 func TestMendedInPausedQueue(t *testing.T) {
@@ -208,59 +202,26 @@ func TestMendedInPausedQueue(t *testing.T) {
 		if err := queue.Resume(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		d.want(t, time.Minute, "flight, undo flight")
-		if got := reply(); !strings.Contains(got, "aborted") {
+		d.want(t, time.Minute, "flight")
+		wantStopOf(t, c, agents, "a", `"undo flight"`, `"car"`)
+		isMended.Store(false)
+		d.want(t, 2*time.Minute, "flight, undo flight")
+		if got := reply(); !strings.Contains(got, errBusy.Error()) {
 			t.Errorf("the caller gets %s", got)
 		}
 	})
 }
 
-// TestReplayBesideLeftGoroutine has a branch that has succeeded, and has left a step behind. In the run after a crash, the cancellation ends
-// that step before the branch returns.
-func TestReplayBesideLeftGoroutine(t *testing.T) {
-	for _, way := range []string{"failed", "cancelled"} {
-		for name, left := range map[string]func(*diary, *process){
-			"Sleep": func(_ *diary, p *process) { p.Sleep("limit", time.Hour) },
-			"Step":  func(d *diary, p *process) { _ = d.step(p, "slow", time.Minute) },
-		} {
-			t.Run(way+" "+name, func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) {
-					d := new(diary)
-					c, pid := startOne(t, func(p *process) error {
-						err := cajun.All(p, "all", 0, func(p *process) error {
-							go left(d, p)
-							defer time.Sleep(time.Microsecond)
-							return d.book(p, "flight", time.Second)
-						})
-						return errors.Join(err, d.book(p, "hotel", 0), d.step(p, "check", 3*time.Second), errBusy)
-					}, cajun.WithProcessReplay(false))
-					want := "flight, hotel, check, undo hotel, undo flight"
-					time.Sleep(3 * time.Second)
-					if way == "cancelled" {
-						cancelOrder(t, pid)
-						want = "flight, hotel, undo hotel, undo flight"
-					}
-					time.Sleep(5 * time.Second)
-					crash(c)
-					d.want(t, time.Minute, want)
-				})
-			})
-		}
-	}
-}
-
-// TestMendedInResentWinner cancels a branch that does new work, although its First has a stored result.
+// TestMendedInResentWinner cancels a branch that does new work, although its First had chosen before the Resend.
 func TestMendedInResentWinner(t *testing.T) {
-	for _, in := range []string{"branch", "goroutine"} {
-		for _, mends := range []bool{false, true} {
-			t.Run(fmt.Sprint(in, " ", mends), func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) { cancelResentWinner(t, in, mends) })
-			})
-		}
+	for _, mends := range []bool{false, true} {
+		t.Run(fmt.Sprint(mends), func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) { cancelResentWinner(t, mends) })
+		})
 	}
 }
 
-func cancelResentWinner(t *testing.T, in string, mends bool) {
+func cancelResentWinner(t *testing.T, mends bool) {
 	var isResent, isMended atomic.Bool
 	d := new(diary)
 	trip := func(p *process) error {
@@ -280,12 +241,7 @@ func cancelResentWinner(t *testing.T, in string, mends bool) {
 			if err := p.Step("visa", visa); err != nil {
 				return err
 			}
-			if in == "branch" {
-				return cajun.All(p, "trip", 0, trip)
-			}
-			ended := make(chan error, 1)
-			go func() { ended <- cajun.All(p, "trip", 0, trip) }()
-			return <-ended
+			return cajun.All(p, "trip", 0, trip)
 		}, stopped)
 		return err
 	}, cajun.WithProcessReplay(false))
@@ -297,53 +253,27 @@ func cancelResentWinner(t *testing.T, in string, mends bool) {
 	d.want(t, 15*time.Second, "flight, hotel, undo hotel")
 	isMended.Store(mends)
 	crash(c)
+	if mends {
+		wantStop(t, c, `"check"`)
+		isMended.Store(false)
+	}
 	d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
 	wantNoProcess(t, c, pid)
 }
 
-// TestCancelBehindWinner has no Resend. What the winner has left behind is undone anyway, so the process still succeeds.
-func TestCancelBehindWinner(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		d := new(diary)
-		c := startAgents(t, func(p *process, n int64) (int64, error) {
-			_, err := cajun.First(p, "race", func(p *process) error { return d.book(p, "bus", time.Hour) }, func(p *process) error {
-				go cajun.All(p, "trip", 0, d.trip)
-				defer time.Sleep(time.Millisecond) // in a later run, the compensations of All go on before the return
-				return d.book(p, "train", time.Second)
-			})
-			return n, err
-		}, nil, cajun.WithProcessReplay(false))
-		pid := agent(c.Client(), "a")
-		reply := later(t.Context(), pid.Plan, 1)
-		time.Sleep(5 * time.Second)
-		if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
-			t.Fatal(err)
-		}
-		time.Sleep(time.Second)
-		restart(c, pid)
-		if got := reply(); got != "1" {
-			t.Errorf("the caller gets %s", got)
-		}
-	})
-}
-
 // TestBrokenDuringCompensation deploys code that fails in its first line, and takes it back. That error must not end the process.
 func TestBrokenDuringCompensation(t *testing.T) {
-	for _, cause := range []string{"error", "cancellation", "cancellation with defer"} {
+	for _, cause := range []string{"error", "cancellation"} {
 		t.Run(cause, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				var isBroken atomic.Bool
 				d := new(diary)
 				release := func(p *process) error { return d.step(p, "release", 10*time.Second) }
 				c, pid := startOne(t, func(p *process) error {
-					switch {
-					case isBroken.Load():
+					if isBroken.Load() {
 						return errBusy
-					case cause == "cancellation with defer":
-						defer release(p)
-					default:
-						p.Compensate(release)
 					}
+					p.Compensate(release)
 					if cause != "error" {
 						p.Sleep("check", time.Hour)
 					}
@@ -368,12 +298,10 @@ func TestBrokenDuringCompensation(t *testing.T) {
 // TestBrokenBeforeReply has a process that each error would end. Only a wait, or the begin of its compensation, shows that it owes one.
 func TestBrokenBeforeReply(t *testing.T) {
 	for _, in := range []string{"method", "All", "First"} {
-		for _, during := range []string{"wait", "compensation", "inner All", "goroutine"} {
-			for _, remedy := range []string{"rollback", "allow"} {
-				t.Run(fmt.Sprint(in, " ", during, " ", remedy), func(t *testing.T) {
-					fakeTime(t, func(t *testing.T) { breakBeforeReply(t, in, during, remedy) })
-				})
-			}
+		for _, during := range []string{"wait", "compensation", "inner All", "beside a step"} {
+			t.Run(in+" "+during, func(t *testing.T) {
+				fakeTime(t, func(t *testing.T) { breakBeforeReply(t, in, during) })
+			})
 		}
 	}
 }
@@ -404,7 +332,7 @@ func TestBrokenAfterCancel(t *testing.T) {
 	})
 }
 
-func breakBeforeReply(t *testing.T, in, during, remedy string) {
+func breakBeforeReply(t *testing.T, in, during string) {
 	var isBroken atomic.Bool
 	d := new(diary)
 	reserve := func(p *process) error {
@@ -427,8 +355,8 @@ func breakBeforeReply(t *testing.T, in, during, remedy string) {
 	}
 	c := startAgents(t, func(p *process, _ int64) (int64, error) {
 		return 0, cmp.Or(surroundings()[in](p, func(p *process) error {
-			if during == "goroutine" {
-				return together(func() error { return work(p) }, func() error { return busy(p, "sibling", time.Second) })
+			if during == "beside a step" {
+				return cajun.All(p, "both", 0, work, working("sibling", time.Second))
 			}
 			return work(p)
 		}), errBusy)
@@ -436,29 +364,15 @@ func breakBeforeReply(t *testing.T, in, during, remedy string) {
 	ctx, cancel := context.WithTimeout(t.Context(), guarantee.DefaultOneWayMaxBackoff+time.Minute)
 	defer cancel()
 	pid := agent(c.Client(), "a")
-	admin := c.Client().Runtime().Admin()
 	reply := later(ctx, pid.Plan, 1)
 	time.Sleep(5 * time.Second)
 	isBroken.Store(true)
 	restart(c, pid)
 	d.want(t, 20*time.Second, "")
-	r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "a"})
-	if len(r.GetProcesses()) != 1 || !strings.Contains(r.GetProcesses()[0].GetError(), "undo the rest yourself. The code has returned: broken") {
-		t.Fatalf("the processes are %v, with the error %v", r.GetProcesses(), err)
+	wantStopOf(t, c, agents, "a")
+	isBroken.Store(false)
+	if got := reply(); !strings.Contains(got, errBusy.Error()) {
+		t.Errorf("the caller gets %s", got)
 	}
-	wantReply := "broken"
-	wantEffects := ""
-	if remedy == "rollback" {
-		isBroken.Store(false)
-		wantReply = errBusy.Error()
-		wantEffects = "release"
-	} else if _, err := admin.ChangeProcess(ctx, &adminv1.ChangeProcessRequest{Kind: agents.Name, Key: "a", Id: r.GetProcesses()[0].GetId(),
-		Change: adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS}); err != nil {
-		t.Fatal(err)
-	}
-	if got := reply(); !strings.Contains(got, wantReply) {
-		r, _ := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: agents.Name, Key: "a"})
-		t.Errorf("the processes are %v, and the caller gets %s", r.GetProcesses(), got)
-	}
-	d.want(t, 0, wantEffects)
+	d.want(t, 0, "release")
 }

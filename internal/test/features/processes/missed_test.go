@@ -10,33 +10,38 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 // This file ends loops before their stored rounds, as the order of a map does.
 
-// reordered has the keys of a loop as letters: first until a crash, and then one word of later in each run.
+// reordered has the keys of a loop as letters: later from a crash until the repair, and otherwise first.
 type reordered struct {
 	first, later string
-	hasCrashed   atomic.Bool
-	runs         atomic.Int64
+	differs      atomic.Bool
 }
 
 func (r *reordered) keys() []string {
-	if !r.hasCrashed.Load() {
-		return strings.Split(r.first, "")
+	if r.differs.Load() {
+		return strings.Split(r.later, "")
 	}
-	orders := strings.Fields(r.later)
-	return strings.Split(orders[int(r.runs.Add(1)-1)%len(orders)], "")
+	return strings.Split(r.first, "")
 }
 
 func (r *reordered) crash(c *cajuntest.Cluster) {
 	c.Kill(0)
-	r.hasCrashed.Store(true)
+	r.differs.Store(true)
 	c.Restart(0)
 }
 
-// TestCancelledLoopInOtherOrder has booked a and b, and sleeps in the round of b. It must undo both or stop.
+// repair checks that the process has stopped without a further effect, and gives the loop its first order again.
+func (r *reordered) repair(t *testing.T, c *cajuntest.Cluster, d *diary, effects string) {
+	t.Helper()
+	wantStop(t, c, "loops over a map")
+	d.want(t, 2*time.Minute, effects)
+	r.differs.Store(false)
+}
+
+// TestCancelledLoopInOtherOrder has booked a and b, and sleeps in the round of b. It must stop until it can undo both.
 func TestCancelledLoopInOtherOrder(t *testing.T) {
 	t.Parallel()
 	before := func(d *diary, p *process, key string) error { return d.book(p, key, 0) }
@@ -52,14 +57,13 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 	for name, test := range map[string]struct {
 		round         func(*diary, *process, string) error
 		later, undone string
-		stops         bool
 	}{
-		"as many compensations":  {round: before, later: "b c", stops: true},
-		"no compensation yet":    {round: after, later: "c d ac b", stops: true},
-		"a later run has all":    {round: after, later: "c b ab", undone: ", undo b, undo a"},
-		"compensations of lanes": {round: inAll, later: "c b ab", undone: ", undo b, undo a"},
-		"removed":                {round: before, later: "b", stops: true},
-		"nothing to undo":        {round: plain, later: "b c"},
+		"as many compensations":     {round: before, later: "cb", undone: ", undo b, undo a"},
+		"no compensation yet":       {round: after, later: "c", undone: ", undo b, undo a"},
+		"the same first round":      {round: after, later: "ac", undone: ", undo b, undo a"},
+		"compensations of branches": {round: inAll, later: "ba", undone: ", undo b, undo a"},
+		"removed":                   {round: before, later: "b", undone: ", undo b, undo a"},
+		"nothing to undo":           {round: plain, later: "ba"},
 	} {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
@@ -82,23 +86,20 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 					if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
 						t.Fatal(err)
 					}
-					d.want(t, 30*time.Second, "a, b"+test.undone)
-					if !test.stops {
-						wantNoProcess(t, c, pid)
-					} else if reason := failure(t, c, pid); !strings.Contains(reason, "has stopped before") {
-						t.Errorf("the reason is %q", reason)
-					}
+					loop.repair(t, c, d, "a, b")
+					d.want(t, 2*time.Minute, "a, b"+test.undone)
+					wantNoProcess(t, c, pid)
 				})
 			})
 		}
 	}
 }
 
-// TestCancelledAttemptInOtherOrder has only a step that fails, which keeps no unknown one from running. No later run comes to it.
+// TestCancelledAttemptInOtherOrder has only a step that fails. The compensation of another one must not run in place of its own.
 func TestCancelledAttemptInOtherOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		d := new(diary)
-		loop := &reordered{first: "a", later: "b c"}
+		loop := &reordered{first: "a", later: "b"}
 		c, pid := startOne(t, func(p *process) error {
 			key := loop.keys()[0]
 			p.Compensate(func(p *process) error { return d.step(p, "undo "+key, 0) })
@@ -109,18 +110,12 @@ func TestCancelledAttemptInOtherOrder(t *testing.T) {
 		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
 			t.Fatal(err)
 		}
-		d.want(t, time.Second, "")
-		if !strings.Contains(failure(t, c, pid), "before its compensations") {
-			t.Errorf("the reason is %q", failure(t, c, pid))
-		}
-		if err := change(t, c, adminv1.Process_STATUS_CANCELLING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS); err != nil {
-			t.Fatal(err)
-		}
-		until(t, "a compensation", func() bool { return d.count() > 0 })
+		loop.repair(t, c, d, "")
+		d.want(t, 2*time.Minute, "undo a")
 	})
 }
 
-// TestEndedBranchInOtherOrder is cancelled after a branch has ended. Only a late run brings that branch to its first end.
+// TestEndedBranchInOtherOrder is cancelled after a branch has ended. In the other order, that branch does not come to its first end.
 func TestEndedBranchInOtherOrder(t *testing.T) {
 	t.Parallel()
 	bookAll := func(d *diary, keys []string) part {
@@ -135,12 +130,12 @@ func TestEndedBranchInOtherOrder(t *testing.T) {
 		later string
 		code  func(d *diary, p *process, keys []string)
 	}{
-		"returned": {"b b ab", func(d *diary, p *process, keys []string) { _ = cajun.All(p, "all", 0, bookAll(d, keys)) }},
-		"chosen":   {"b b ab", func(d *diary, p *process, keys []string) { _, _ = cajun.First(p, "first", bookAll(d, keys), rest) }},
-		"lost": {"c d ab", func(d *diary, p *process, keys []string) {
+		"returned": {"b", func(d *diary, p *process, keys []string) { _ = cajun.All(p, "all", 0, bookAll(d, keys)) }},
+		"chosen":   {"b", func(d *diary, p *process, keys []string) { _, _ = cajun.First(p, "first", bookAll(d, keys), rest) }},
+		"lost": {"c", func(d *diary, p *process, keys []string) {
 			_, _ = cajun.First(p, "first", rest, func(p *process) error { _ = bookAll(d, keys)(p); p.Sleep("pause", day); return nil })
 		}},
-		"failed": {strings.Repeat("c d ", 50) + "ab", func(d *diary, p *process, keys []string) {
+		"failed": {"c", func(d *diary, p *process, keys []string) {
 			_ = cajun.All(p, "all", 0, func(p *process) error { return errors.Join(new(diary).step(p, "try "+keys[0], 0), errBusy) })
 			_ = bookAll(d, []string{"a", "b"})(p)
 		}},
@@ -159,17 +154,18 @@ func TestEndedBranchInOtherOrder(t *testing.T) {
 				if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
 					t.Fatal(err)
 				}
-				d.want(t, 40*time.Second, "a, b, undo b, undo a")
+				loop.repair(t, c, d, "a, b")
+				d.want(t, 2*time.Minute, "a, b, undo b, undo a")
 			})
 		})
 	}
 }
 
-// TestErrorOfBranchInOtherOrder has a branch that comes to its stored error only in each hundredth run after a crash.
+// TestErrorOfBranchInOtherOrder has a branch that comes to its stored error by other steps after a crash.
 func TestErrorOfBranchInOtherOrder(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		d := new(diary)
-		loop := &reordered{first: "abx", later: strings.Repeat("ac c d ", 33) + "x"}
+		loop := &reordered{first: "abx", later: "ac"}
 		c, pid := startOne(t, func(p *process) error {
 			_ = cajun.All(p, "all", 0, func(p *process) error {
 				for _, key := range loop.keys() {
@@ -182,18 +178,19 @@ func TestErrorOfBranchInOtherOrder(t *testing.T) {
 		}, cajun.WithProcessReplay(false))
 		time.Sleep(time.Second)
 		loop.crash(c)
-		d.want(t, 20*time.Second, "report")
+		loop.repair(t, c, d, "")
+		d.want(t, 2*time.Minute, "report")
 		wantNoProcess(t, c, pid)
 	})
 }
 
-// TestCompensationsOfOtherOrder has a loop that comes to its error first after a crash. It must undo the earlier round, or stop if no run has both.
+// TestCompensationsOfOtherOrder has a loop that comes to its error first after a crash. It must stop until it can undo the earlier rounds.
 func TestCompensationsOfOtherOrder(t *testing.T) {
-	for want, orders := range map[string]string{"a, b, undo x, undo b, undo a": "x bx abx", "a, b": "ax bx"} {
-		t.Run(want, func(t *testing.T) {
+	for _, later := range []string{"x", "ax", "bx"} {
+		t.Run(later, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				loop := &reordered{first: "abx", later: orders}
+				loop := &reordered{first: "abx", later: later}
 				c, pid := startOne(t, func(p *process) error {
 					keys := loop.keys()
 					for _, key := range keys[:len(keys)-1] {
@@ -204,10 +201,9 @@ func TestCompensationsOfOtherOrder(t *testing.T) {
 				})
 				d.want(t, time.Second, "a, b")
 				loop.crash(c)
-				d.want(t, 40*time.Second, want)
-				if strings.Contains(failure(t, c, pid), "before its compensations") != (want == "a, b") {
-					t.Errorf("the reason is %q", failure(t, c, pid))
-				}
+				loop.repair(t, c, d, "a, b")
+				d.want(t, 2*time.Minute, "a, b, undo x, undo b, undo a")
+				wantNoProcess(t, c, pid)
 			})
 		})
 	}

@@ -8,7 +8,6 @@ import (
 	"math/rand/v2"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,16 +24,34 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
+// The processes of the model have the Go type and the name of orders. Each of their versions adds a step.
+var (
+	modelOrders = &cajun.Kind{Name: orders.Name, Delivery: orders.Delivery}
+	modelFulfil = cajun.NewOneWay[*wrappedInt](modelOrders, "Fulfil", cajun.MethodOptions{Version: modelVersions - 1})
+)
+
+const modelVersions = 4
+
+type modelPid struct{ cajun.Pid }
+
+func (p modelPid) Fulfil(ctx context.Context, n *wrappedInt) error {
+	return modelFulfil.Send(ctx, p.Pid, n)
+}
+
 // program is a random process. Its decisions come from the seed, so all runs make the same.
 type program struct {
 	seed uint64
 	// chance decides what differs between runs: the results and the errors of steps.
 	chance seed.Random
 	model  *model
-	// version is the number of the code. Each version adds a step.
-	version *atomic.Int64
 	// got has the results of steps that the code of one run has got, by their names.
 	got *sync.Map
+}
+
+// host returns the options of a node that starts processes with a version.
+func (g program) host(version int) cajun.Option {
+	return cajun.Options(cajun.WithProcessVersion(modelPid.Fulfil, version), cajun.HostWithState(modelOrders, newOrder,
+		cajun.HandleProcess(modelFulfil, g.run), cajun.Handle(status, (*order).Status), cajun.Handle(signal, (*order).Signal)))
 }
 
 // act is an effect that depends on all results that the run has got. From now on, they must not change. The code between steps has no
@@ -74,10 +91,11 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 	random := rand.New(rand.NewPCG(g.seed, uint64(r.GetValue())))
 	turns := 0
 	g.got = new(sync.Map)
+	g.got.Store(p.Key()+" version", fmt.Sprint(p.Version()))
 	for i := range 20 + random.IntN(60) {
 		name := fmt.Sprint(p.Key(), "/", i)
-		for version := 1; version <= int(g.version.Load()); version++ {
-			if added := fmt.Sprint(name, " of version ", version); i == 3*version%20 && p.IsNew(added) {
+		for version := 1; version <= p.Version(); version++ {
+			if added := fmt.Sprint(name, " of version ", version); i == 3*version%20 {
 				_ = g.step(p, added)
 			}
 		}
@@ -104,9 +122,10 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 			n, ended := cajun.Wait(p, name, time.Duration(random.IntN(400))*time.Millisecond, func(o *order) (float64, bool) {
 				return o.number("signals"), int(o.number("signals")) > at
 			})
-			if p.Step(name+" seen", func(context.Context, string) error { g.act(); return nil }) == nil { // the run has not ended
-				g.model.same(g.model.results, "result", name, fmt.Sprint(n, ended))
+			if err := p.Step(name+" seen", func(context.Context, string) error { g.act(); return nil }); err != nil {
+				return err
 			}
+			g.model.same(g.model.results, "result", name, fmt.Sprint(n, ended))
 		case 5:
 			p.Sleep(name, time.Duration(random.IntN(50))*time.Millisecond)
 			if err := g.fanOut(p, name, random.IntN(3)); err != nil {
@@ -123,25 +142,11 @@ func (g program) fanOut(p *process, name string, way int) error {
 		p.Sleep(fmt.Sprint(name, " pause ", n), time.Duration(n)*100*time.Millisecond)
 		return g.step(p, fmt.Sprint(name, " part ", n))
 	}
-	switch way {
-	case 0:
-		var all sync.WaitGroup
-		for n := range 3 {
-			all.Go(func() { _ = part(p, n) })
-		}
-		all.Wait()
-		return nil
-	case 1:
-		results := make(chan error, 3)
-		for n := range 3 {
-			go func() { results <- part(p, n) }()
-		}
-		return errors.Join(<-results, <-results, <-results)
+	if way < 2 {
+		return cajun.All(p, name+" all", 2*way, each(3, part)...)
 	}
 	first, err := cajun.First(p, name+" first", func(p *process) error { return part(p, 0) }, func(p *process) error { return part(p, 1) })
-	if err == nil {
-		g.model.same(g.model.results, "branch", name+" first", fmt.Sprint(first))
-	}
+	g.got.Store(name+" first", fmt.Sprint(first))
 	return err
 }
 
@@ -159,9 +164,6 @@ func (g program) step(p *process, name string) error {
 		}
 		return fmt.Sprint(g.chance.Int()), ctx.Err()
 	})
-	if errors.Is(err, cajun.ErrRunEnded) {
-		return err
-	}
 	g.got.Store(name, fmt.Sprint(result, err))
 	return nil // the process goes on after a final error
 }
@@ -169,7 +171,7 @@ func (g program) step(p *process, name string) error {
 // processes is the number of processes in a run of TestModel.
 var processes = flag.Int("model.processes", 30, "number of processes at the same time in each run of TestModel")
 
-// TestModel runs random programs while nodes are killed, paused, drained and replaced by nodes with changed code, and while
+// TestModel runs random programs while nodes are killed, paused, drained and replaced by nodes with another version, and while
 // the store loses and repeats commits. Each turn counts once, no key changes, no result changes that a later step has used, and all
 // processes end. For 10,000 processes:
 //
@@ -217,8 +219,7 @@ func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 	case "deployment":
 		_ = f.Node(*i).Drain(ctx)
 		f.Kill(*i)
-		f.version.Add(1)
-		*i = f.Add(host(f.program.run))
+		*i = f.Add(f.host(f.faults[fault] % modelVersions))
 	}
 }
 
@@ -231,11 +232,11 @@ func testModel(t *testing.T, number uint64) {
 		}
 		return lossy(w)
 	})
-	f := &fleet{program: program{seed: number, chance: seed.New(number, 1<<32), model: newModel(), version: new(atomic.Int64)},
+	f := &fleet{program: program{seed: number, chance: seed.New(number, 1<<32), model: newModel()},
 		machines: [3]int{1, 2, 3}, faults: make(map[string]int),
 		Cluster: neutral.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store.Store()))}
-	for range 1 + len(f.machines) {
-		f.Add(host(f.program.run))
+	for i := range 1 + len(f.machines) {
+		f.Add(f.host(i % modelVersions))
 	}
 	pids := make([]cajun.Pid, *processes)
 	var signals sync.WaitGroup

@@ -23,8 +23,6 @@ type movingHomes struct {
 	kinds [2]movingKind
 	// cut counts the steps whose context has ended, and begun all steps.
 	cut, begun atomic.Int64
-	// inner makes each step end with a step inside of it.
-	inner bool
 }
 
 type movingKind struct {
@@ -68,10 +66,7 @@ func (h *movingHomes) steps(p *process, d *wrapperspb.Int64Value) error {
 				h.cut.Add(1)
 				return ctx.Err()
 			}
-			if !h.inner {
-				return nil
-			}
-			return p.Step(fmt.Sprint("inner ", i), func(context.Context, string) error { return nil })
+			return nil
 		})
 		if err != nil {
 			return err
@@ -140,11 +135,10 @@ func TestMoveBetweenSteps(t *testing.T) {
 	})
 }
 
-// TestMoveOfOverlappingSteps adds a node while some step runs in each home at any time. Steps inside of steps must not be held back.
+// TestMoveOfOverlappingSteps adds a node while some step runs in each home at any time.
 func TestMoveOfOverlappingSteps(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		h := startHomes(t, 1, cajun.WithProcessReplay(false))
-		h.inner = true
 		for i := range 4 {
 			h.work(i%2, fmt.Sprint(i), time.Minute)
 			time.Sleep(14 * time.Second)

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -58,7 +57,7 @@ func TestCancel(t *testing.T) {
 				switch r.GetValue() {
 				case 4200:
 					call(p, "flight")
-					defer call(p, "undo")
+					p.Compensate(func(p *process) error { call(p, "undo"); return nil })
 					if err := p.Step("hotel", func(ctx context.Context, _ string) error {
 						<-ctx.Done()
 						ended <- context.Cause(ctx)
@@ -168,14 +167,12 @@ func TestSlowStep(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		end := make(chan bool)
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-			var all sync.WaitGroup
-			all.Go(func() { p.Sleep("night", 8*time.Hour) })
-			all.Go(func() { _ = p.Step("charge", func(context.Context, string) error { <-end; return nil }) })
-			all.Wait()
-			return nil
+			return cajun.All(p, "both", 0, pausing("night", 8*time.Hour), func(p *process) error {
+				return p.Step("charge", func(context.Context, string) error { <-end; return nil })
+			})
 		}, cajun.WithProcessReplay(false))
 		defer close(end)
-		until(t, "both steps run", func() bool { return strings.Count(shown(t, c, pid), "…") == 2 })
+		until(t, "both steps run", func() bool { return strings.Contains(shown(t, c, pid), "night…, charge…") })
 		slow := func() []*adminv1.SlowStep {
 			r, err := c.Client().Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			if err != nil {

@@ -57,14 +57,14 @@ func TestAttemptsOfABusyActor(t *testing.T) {
 	})
 }
 
-// TestRetryBesideALoop has another branch that never ends. A step with an inner step can only be retried in a new run.
+// TestRetryBesideALoop has another branch that never ends.
 func TestRetryBesideALoop(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for _, polls := range []bool{false, true} {
 			s := newServices()
 			startOne(t, func(p *process) error {
 				_, err := cajun.First(p, "work", func(p *process) error {
-					return p.Step("outer", func(context.Context, string) error { return s.failing(p, "inner", 1, time.Second) })
+					return s.failing(p, "tool", 1, time.Second)
 				}, func(p *process) (err error) {
 					for i := 0; err == nil; i++ {
 						if polls {
@@ -77,19 +77,19 @@ func TestRetryBesideALoop(t *testing.T) {
 				})
 				return err
 			}, mode)
-			s.want(t, 7*time.Second, map[string]int{"inner": 2})
+			s.want(t, 7*time.Second, map[string]int{"tool": 2})
 		}
 	})
 }
 
-// TestEndOfAWaitInABranch lets one of two goroutines of a branch end. The other branch goes on soon.
+// TestEndOfAWaitInABranch lets one of two inner branches of a branch end. The other branch goes on soon.
 func TestEndOfAWaitInABranch(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		startOne(t, func(p *process) error {
 			_, err := cajun.First(p, "work", func(p *process) error { return errors.Join(s.slow(p, "one", 2*time.Second), s.note(p, "two")) },
 				func(p *process) error {
-					return together(func() error { p.Sleep("short", time.Second); return nil }, func() error { return s.slow(p, "slow", time.Minute) })
+					return cajun.All(p, "both", 0, pausing("short", time.Second), func(p *process) error { return s.slow(p, "slow", time.Minute) })
 				})
 			return err
 		}, mode)
@@ -102,7 +102,7 @@ func TestCrashAfterResend(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c := startWith(t, limit(3), func(p *process) error {
-			return together(func() error { return s.failing(p, "other", 2, time.Hour) }, func() error {
+			return cajun.All(p, "both", 0, func(p *process) error { return s.failing(p, "other", 2, time.Hour) }, func(p *process) error {
 				return p.Step("tool", func(ctx context.Context, key string) error {
 					switch s.call("tool", key) {
 					case 4:

@@ -14,25 +14,24 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// This file checks the gaps between many results of goroutines. Thousands of gaps take seconds. To need fewer, the code of some tests sleeps
-// until shortly before the time limit that the gaps must not use up.
+// This file checks replays that take long, because the code is slow or has many results.
 
 // TestManyResultsKeepOrder has no step between the results, which a later run could wait for.
 func TestManyResultsKeepOrder(t *testing.T) {
 	for name, place := range placesOfCode() {
 		t.Run(name, func(t *testing.T) {
 			wantSameArguments(t, func(p *process, y *payment) error {
-				var order []int
+				var order string
 				if err := place(p, func(p *process) error { order = arrivals(p, 100); return nil }); err != nil {
 					return err
 				}
-				return y.pay(p, fmt.Sprint(order))
+				return y.pay(p, order)
 			})
 		})
 	}
 }
 
-// TestSearchBehindManyResults has a brief state, whose search needs more than its two seconds because of the gaps between results.
+// TestSearchBehindManyResults has a brief state, whose search needs nearly its two seconds before it comes to many results.
 func TestSearchBehindManyResults(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
 	fakeTime(t, func(t *testing.T) {
@@ -52,20 +51,11 @@ func TestSearchBehindManyResults(t *testing.T) {
 	})
 }
 
-// arrivals returns the order in which the results of n steps arrive. Every second goroutine needs a moment to pass its result on.
-func arrivals(p *process, n int) (order []int) {
-	results := make(chan int, n)
-	for i := range n {
-		go func() {
-			_, _ = deaf(p, fmt.Sprint(i), time.Duration(i+1)*50*time.Millisecond)
-			time.Sleep(time.Duration(i%2) * 50 * time.Microsecond)
-			results <- i
-		}()
-	}
-	for range n {
-		order = append(order, <-results)
-	}
-	return order
+// arrivals returns the order in which the results of n steps arrive. That differs from the order of their begins.
+func arrivals(p *process, n int) string {
+	return orderOfEnds(p, "arrivals", each(n, func(p *process, i int) error {
+		return working(fmt.Sprint(i), time.Duration(1+7*i%n)*50*time.Millisecond)(p)
+	})...)
 }
 
 // TestRetryBesideManyResults has a step whose retries need new runs. These must still come to the next step of the other branch.
@@ -86,24 +76,16 @@ func TestRetryBesideManyResults(t *testing.T) {
 
 func TestOrderAroundManyResults(t *testing.T) {
 	wantSameArguments(t, func(p *process, y *payment) error {
-		var order string
-		_ = cajun.All(p, "outer", 0, func(p *process) error {
-			results := make(chan string, 2)
-			go func() { name, _ := deaf(p, "slow", time.Minute); results <- name }()
-			go func() {
-				_ = cajun.All(p, "inner", 0, func(p *process) error {
-					for i := range 11 {
-						time.Sleep(180 * time.Millisecond)
-						_, _ = deaf(p, fmt.Sprint("early ", i), 0)
-					}
-					arrivals(p, 200)
-					return nil
-				})
-				name, _ := deaf(p, "quick", time.Second)
-				results <- name
-			}()
-			order = <-results + " " + <-results
-			return nil
+		order := orderOfEnds(p, "outer", working("slow", time.Minute), func(p *process) error {
+			_ = cajun.All(p, "inner", 0, func(p *process) error {
+				for i := range 11 {
+					time.Sleep(10 * time.Millisecond)
+					_, _ = deaf(p, fmt.Sprint("early ", i), 0)
+				}
+				arrivals(p, 200)
+				return nil
+			})
+			return working("quick", time.Second)(p)
 		})
 		return y.pay(p, order)
 	})
@@ -158,14 +140,7 @@ func TestSleepEndsDuringCommit(t *testing.T) {
 			wantSameArguments(t, func(p *process, y *payment) error {
 				var order string
 				if err := place(p, func(p *process) error {
-					results := make(chan string, 2)
-					go func() { name, _ := deaf(p, "step", 3*time.Second); results <- name }()
-					go func() {
-						time.Sleep(10 * time.Millisecond)
-						p.Sleep("timeout", 3100*time.Millisecond)
-						results <- "timeout"
-					}()
-					order = <-results + " " + <-results
+					order = orderOfEnds(p, "both", working("step", 3*time.Second), pausing("timeout", 3100*time.Millisecond))
 					return nil
 				}); err != nil {
 					return err

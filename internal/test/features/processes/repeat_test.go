@@ -11,7 +11,6 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
@@ -51,6 +50,27 @@ func wantReason(t *testing.T, c *cajuntest.Cluster, text string) {
 	t.Helper()
 	if reason := failureIn(t, c, orders, "17"); !strings.Contains(reason, text) {
 		t.Fatalf("the reason is %q, want %q in it", reason, text)
+	}
+}
+
+// wantStop waits until the process of order 17 has stopped at a difference in its code, with all these texts in its reason.
+func wantStop(t *testing.T, c *cajuntest.Cluster, texts ...string) {
+	t.Helper()
+	wantStopOf(t, c, orders, "17", texts...)
+}
+
+// wantStopOf is wantStop for any actor.
+func wantStopOf(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, texts ...string) {
+	t.Helper()
+	var reason string
+	until(t, "the stop", func() bool {
+		reason = failureIn(t, c, kind, key)
+		return strings.Contains(reason, "has stopped, because its code differs")
+	})
+	for _, text := range texts {
+		if !strings.Contains(reason, text) {
+			t.Errorf("the reason lacks %s: %s", text, reason)
+		}
 	}
 }
 
@@ -95,26 +115,25 @@ func TestContinueBeforeStoredSteps(t *testing.T) {
 				rounds.Store(2)
 				crash(c)
 				s.want(t, 2*time.Minute, map[string]int{"next round": 0})
-				wantReason(t, c, `before Continue, because it has not come to the stored step "pay 2"`)
+				wantStop(t, c, `"pay 2"`)
 
-				must(t, change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS))
-				s.want(t, 10*time.Second, map[string]int{"next round": 1, "pay 2": 1})
+				rounds.Store(6)
+				s.want(t, 2*time.Minute, map[string]int{"next round": 1, "pay 2": 1})
 			})
 		})
 	}
 }
 
-// TestRollbackDuringNewSide goes back to code without IsNew, while the new side is retried behind another stored step.
-func TestRollbackDuringNewSide(t *testing.T) {
+// TestRollbackDuringRetry goes back to code with another step, while the new one is retried.
+func TestRollbackDuringRetry(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		var isBack atomic.Bool
 		c, _ := startOne(t, func(p *process) error {
-			isNew := !isBack.Load() && p.IsNew("bank")
 			if err := s.note(p, "reserve"); err != nil {
 				return err
 			}
-			if isNew {
+			if !isBack.Load() {
 				return s.failing(p, "pay", 1, 10*time.Second)
 			}
 			return s.note(p, "charge")
@@ -124,37 +143,34 @@ func TestRollbackDuringNewSide(t *testing.T) {
 		isBack.Store(true)
 		crash(c)
 		s.want(t, 20*time.Second, map[string]int{"pay": 1, "charge": 0})
-		wantReason(t, c, `"pay", perhaps on the new side of IsNew("bank")`)
+		wantStop(t, c, `"pay"`, `"charge"`)
 
 		isBack.Store(false)
 		s.want(t, guarantee.DefaultOneWayMaxBackoff, map[string]int{"pay": 2, "charge": 0})
 	})
 }
 
-// TestCrashOnOldSide removes an IsNew after a crash in the first attempt of the old side.
-func TestCrashOnOldSide(t *testing.T) {
+// TestRenameAfterCrashInFirstAttempt replaces a step that may have had its effect, but has neither a result nor a failure.
+func TestRenameAfterCrashInFirstAttempt(t *testing.T) {
 	for name, options := range queuesOfMethods() {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				s := &switchover{services: newServices()}
+				s := newServices()
+				var isDeployed atomic.Bool
 				c := startWith(t, options, func(p *process) error {
-					isNew := s.asks(p)
 					p.Sleep("trial", 30*time.Second)
-					if isNew {
+					if isDeployed.Load() {
 						return s.note(p, "pay")
 					}
 					return s.lengthy(p, "charge")
 				}, mode)
-				time.Sleep(time.Second)
-				s.version.Store(withIsNew)
-				crash(c)
 				until(t, "the charge", func() bool { return s.count("charge") == 1 })
 
 				c.Kill(0)
-				s.version.Store(afterIsNew)
+				isDeployed.Store(true)
 				c.Restart(0)
 				s.want(t, time.Minute, map[string]int{"pay": 0})
-				wantReason(t, c, `"charge", perhaps on the old side`)
+				wantStop(t, c, `"charge"`, `"pay"`)
 			})
 		})
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -70,14 +69,14 @@ func (s *services) want(t *testing.T, after time.Duration, calls map[string]int)
 	}
 }
 
-// TestPauseBelongsToItsStep lets other goroutines go on, and wakes the process in each way. The step keeps its pause.
+// TestPauseBelongsToItsStep lets other branches go on, and wakes the process in each way. The step keeps its pause.
 func TestPauseBelongsToItsStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
-			return together(func() error { return s.failing(p, "tool", 1, time.Hour) }, func() error { return s.pages(p) },
-				func() error { p.Sleep("reminder", time.Minute); return s.note(p, "remind") },
-				func() error { cajun.Wait(p, "approval", day, approved); return s.note(p, "thank") })
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 1, time.Hour) }, s.pages,
+				func(p *process) error { p.Sleep("reminder", time.Minute); return s.note(p, "remind") },
+				func(p *process) error { cajun.Wait(p, "approval", day, approved); return s.note(p, "thank") })
 		}, mode)
 		s.want(t, 3500*time.Millisecond, map[string]int{"tool": 1, "page 2": 1})
 		if reason := failure(t, c, pid); reason != "tool: 429" {
@@ -99,8 +98,8 @@ func TestRetryBesideASlowStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c, _ := startOne(t, func(p *process) error {
-			return together(func() error { return s.failing(p, "soon", 2, time.Second) }, func() error { return s.failing(p, "late", 2, time.Hour) },
-				func() error { return s.slow(p, "model", 4*time.Minute) })
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "soon", 2, time.Second) }, func(p *process) error { return s.failing(p, "late", 2, time.Hour) },
+				func(p *process) error { return s.slow(p, "model", 4*time.Minute) })
 		}, mode)
 		s.want(t, time.Minute, map[string]int{"soon": 3, "late": 1, "model": 0})
 		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
@@ -137,9 +136,9 @@ func TestAttemptsCountPerStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c := startWith(t, limit(3), func(p *process) error {
-			return together(func() error { return s.failing(p, "tool", 5, 10*time.Second) }, func() error { return s.pages(p) },
-				func() error { return s.failing(p, "early", 2, 3*time.Second) }, func() error { return s.failing(p, "other", 2, 7*time.Second) },
-				func() error { return s.failing(p, "late", 1, time.Hour) })
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 5, 10*time.Second) }, s.pages,
+				func(p *process) error { return s.failing(p, "early", 2, 3*time.Second) }, func(p *process) error { return s.failing(p, "other", 2, 7*time.Second) },
+				func(p *process) error { return s.failing(p, "late", 1, time.Hour) })
 		}, mode)
 		s.want(t, time.Minute, map[string]int{"tool": 3, "early": 3, "other": 3, "page 7": 1})
 		dead := letter(t, c)
@@ -158,7 +157,7 @@ func TestRateCountsEachRetry(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
-			return together(func() error { return s.failing(p, "tool", 1, time.Second) }, func() error { return s.slow(p, "model", 10*time.Second) })
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 1, time.Second) }, func(p *process) error { return s.slow(p, "model", 10*time.Second) })
 		}, mode)
 		s.want(t, 50*time.Second, map[string]int{"tool": 1, "model": 1})
 		s.want(t, 30*time.Second, map[string]int{"tool": 2})
@@ -209,63 +208,12 @@ func TestQueueAdmitsRetryBesideStep(t *testing.T) {
 	}
 }
 
-// TestRetriesOfStepsInSteps lets the inner step fail, or the outer one after it. The function of the outer one may use a goroutine.
-func TestRetriesOfStepsInSteps(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		for _, c := range []struct{ inner, outer, goroutines int }{{1, 0, 0}, {0, 1, 0}, {0, 1, 1}} {
-			s := newServices()
-			_, pid := startOne(t, func(p *process) error {
-				return errors.Join(together(func() error { return s.slow(p, "model", 20*time.Second) }, func() error {
-					return p.Step("outer", func(_ context.Context, key string) (err error) {
-						inner := func() { err = s.failing(p, "inner", c.inner, 10*time.Second) }
-						if c.goroutines == 0 {
-							inner()
-						} else {
-							var wg sync.WaitGroup
-							wg.Go(inner)
-							wg.Wait()
-						}
-						if err == nil && s.call("outer", key) <= c.outer {
-							return cajun.RetryIn(errBusy, 10*time.Second)
-						}
-						return err
-					})
-				}), setEnd(p, 1))
-			}, mode)
-			s.want(t, 9*time.Second, map[string]int{"inner": 1, "outer": c.outer})
-			await(t, pid, "end")
-			s.want(t, 0, map[string]int{"inner": 1 + c.inner, "model": 1})
-			if c.goroutines == 0 { // otherwise a new run repeats the attempt
-				s.want(t, 0, map[string]int{"outer": 1 + c.outer})
-			}
-		}
-	})
-}
-
-// TestRepeatedNameCutsOnce has an inner step in a goroutine, which a retry in the same run finds twice. That must not happen at each retry.
-func TestRepeatedNameCutsOnce(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		s := newServices()
-		startWith(t, limit(4), func(p *process) error {
-			return together(func() error { return s.failing(p, "tool", 99, time.Second) }, func() error { return s.slow(p, "model", 20*time.Second) },
-				func() error {
-					return p.Step("outer", func(context.Context, string) error {
-						_ = together(func() error { return s.note(p, "inner") })
-						return cajun.RetryIn(errBusy, 10*time.Second)
-					})
-				})
-		}, mode)
-		s.want(t, 35*time.Second, map[string]int{"model": 1})
-		s.want(t, time.Hour, map[string]int{"tool": 4})
-	})
-}
-
 // TestOperatorKeepsTheCount ends one pause of two steps with a limit.
 func TestOperatorKeepsTheCount(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c := startWith(t, limit(4), func(p *process) error {
-			return together(func() error { return s.failing(p, "a", 99, time.Minute) }, func() error { return s.failing(p, "b", 99, time.Minute) })
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "a", 99, time.Minute) }, func(p *process) error { return s.failing(p, "b", 99, time.Minute) })
 		}, mode)
 		s.want(t, 150*time.Second, map[string]int{"a": 3, "b": 3})
 		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
@@ -282,7 +230,7 @@ func TestRetryHasFreshVariables(t *testing.T) {
 		s := newServices()
 		startOne(t, func(p *process) error {
 			isUsed := false
-			return together(func() error { return stopped(p) }, func() error {
+			return cajun.All(p, "all", 0, stopped, func(p *process) error {
 				return p.Step("upload", func(_ context.Context, key string) error {
 					if s.call(fmt.Sprint("used ", isUsed), key) > 3 {
 						return nil
@@ -301,7 +249,7 @@ func TestSlowCodeBesideAPause(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		_, pid := startOne(t, func(p *process) error {
-			return together(func() error { return s.failing(p, "tool", 99, time.Hour) }, func() error {
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 99, time.Hour) }, func(p *process) error {
 				_ = stopped(p)
 				time.Sleep(300 * time.Millisecond)
 				return s.note(p, "end")

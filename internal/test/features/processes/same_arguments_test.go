@@ -65,23 +65,22 @@ func (y *payment) next(t *testing.T) (argument any) {
 }
 
 func TestCrashBehindCancelledBranch(t *testing.T) {
-	type loser = func(p *process, y *payment, seen *atomic.Value)
-	late := func(p *process, _ *payment, seen *atomic.Value) {
+	type loser = func(p *process, seen *atomic.Value)
+	late := func(p *process, seen *atomic.Value) {
 		answer, _ := deaf(p, "slow", 1050*time.Millisecond)
 		seen.Store(answer)
 	}
-	sleeper := func(p *process, _ *payment, seen *atomic.Value) {
+	sleeper := func(p *process, seen *atomic.Value) {
 		p.Sleep("begin", 0)
 		p.Sleep("slow", 1500*time.Millisecond)
 		seen.Store("slow")
 	}
-	stuck := func(p *process, y *payment, seen *atomic.Value) {
+	early := func(p *process, seen *atomic.Value) {
 		answer, _ := deaf(p, "early", 0)
 		seen.Store(answer)
-		<-y.never
 	}
 	// The commit of the cancellation waits for this turn, and the sleeper wakes up meanwhile.
-	turn := func(p *process, _ *payment, _ *atomic.Value) {
+	turn := func(p *process, _ *atomic.Value) {
 		_ = p.Turn("turn", func(context.Context, *order) error { time.Sleep(2 * time.Second); return nil })
 	}
 	first := func(p *process, all ...func(*process) error) { _, _ = cajun.First(p, "group", all...) }
@@ -94,15 +93,15 @@ func TestCrashBehindCancelledBranch(t *testing.T) {
 		losers []loser
 	}{
 		"late step": {first, []loser{late}},
-		"late inner step": {first, []loser{func(p *process, y *payment, seen *atomic.Value) {
-			_ = cajun.All(p, "inner", 0, func(p *process) error { late(p, y, seen); return nil })
+		"late inner step": {first, []loser{func(p *process, seen *atomic.Value) {
+			_ = cajun.All(p, "inner", 0, func(p *process) error { late(p, seen); return nil })
 		}}},
 		"sleep in First":    {first, []loser{turn, sleeper}},
 		"sleep in All":      {all, []loser{turn, sleeper}},
-		"stuck":             {first, []loser{stuck}},
-		"stuck inside":      {inner, []loser{stuck}},
-		"before first wait": {first, []loser{func(_ *process, _ *payment, seen *atomic.Value) { seen.Store("waits") }}},
-		"deferred": {first, []loser{func(p *process, _ *payment, seen *atomic.Value) {
+		"early step":        {first, []loser{early}},
+		"early step inside": {inner, []loser{early}},
+		"before first wait": {first, []loser{func(_ *process, seen *atomic.Value) { seen.Store("waits") }}},
+		"deferred": {first, []loser{func(p *process, seen *atomic.Value) {
 			defer seen.Store("has ended")
 			_ = stopped(p)
 		}}},
@@ -112,7 +111,7 @@ func TestCrashBehindCancelledBranch(t *testing.T) {
 				var seen atomic.Value
 				branches := []func(*process) error{func(p *process) error { p.Sleep("quick", time.Second); return errBusy }}
 				for i, f := range c.losers {
-					branches = append(branches, func(p *process) error { f(p, y, &seen); p.Sleep(fmt.Sprint("rest ", i), day); return nil })
+					branches = append(branches, func(p *process) error { f(p, &seen); p.Sleep(fmt.Sprint("rest ", i), day); return nil })
 				}
 				c.group(p, branches...)
 				return y.pay(p, seen.Load())
@@ -121,59 +120,45 @@ func TestCrashBehindCancelledBranch(t *testing.T) {
 	}
 }
 
-// TestCrashBehindSleepInSelect has a rival that would win if the sleep began again.
-func TestCrashBehindSleepInSelect(t *testing.T) {
-	choose := func(p *process, y *payment, rival func()) error {
-		first := make(chan string, 2)
-		go func() { p.Sleep("limit", time.Second); first <- "limit" }()
-		go func() { rival(); first <- "rival" }()
-		return y.pay(p, <-first)
+// quote is a step that hangs until the crash, and succeeds at once after it.
+func (y *payment) quote(p *process) error {
+	return p.Step("quote", func(ctx context.Context, _ string) error {
+		if !y.hasCrashed.Load() {
+			<-ctx.Done()
+		}
+		return ctx.Err()
+	})
+}
+
+// TestCrashBehindSleepInFirst has a rival that would win if the sleep began again.
+func TestCrashBehindSleepInFirst(t *testing.T) {
+	choose := func(p *process, y *payment, rival part) error {
+		first, _ := cajun.First(p, "choice", pausing("limit", time.Second), rival)
+		return y.pay(p, first)
 	}
 	t.Run("step", func(t *testing.T) {
-		wantSameArguments(t, func(p *process, y *payment) error {
-			return choose(p, y, func() {
-				_ = p.Step("quote", func(ctx context.Context, _ string) error {
-					if !y.hasCrashed.Load() {
-						<-ctx.Done()
-					}
-					return ctx.Err()
-				})
-			})
-		})
+		wantSameArguments(t, func(p *process, y *payment) error { return choose(p, y, y.quote) })
 	})
 	t.Run("in All", func(t *testing.T) {
 		wantSameArguments(t, func(p *process, y *payment) error {
 			return cajun.All(p, "all", 0, func(p *process) error {
-				return choose(p, y, func() { p.SleepUntil("rival", p.Started().Add(2*time.Second)) })
+				return choose(p, y, func(p *process) error { p.SleepUntil("rival", p.Started().Add(2*time.Second)); return nil })
 			})
 		})
 	})
 }
 
-// TestLateGoroutineAfterCrash has a rival that ends before the goroutine with the stored result has begun, as on a busy machine.
-func TestLateGoroutineAfterCrash(t *testing.T) {
+// TestLateBranchAfterCrash has a rival that could end before the branch with the stored result has begun, as on a busy machine.
+func TestLateBranchAfterCrash(t *testing.T) {
 	choose := func(p *process, y *payment) error {
-		first := make(chan string, 2)
-		go func() {
+		first, _ := cajun.First(p, "choice", y.quote, func(p *process) error {
 			if y.hasCrashed.Load() {
 				time.Sleep(time.Millisecond)
 			}
 			p.Sleep("limit", time.Second)
-			first <- "limit"
-		}()
-		go func() {
-			if !y.hasCrashed.Load() {
-				time.Sleep(time.Millisecond) // the begin of a step is stored beside a wait
-			}
-			_ = p.Step("quote", func(ctx context.Context, _ string) error {
-				if !y.hasCrashed.Load() {
-					<-ctx.Done()
-				}
-				return ctx.Err()
-			})
-			first <- "rival"
-		}()
-		return y.pay(p, <-first)
+			return nil
+		})
+		return y.pay(p, first)
 	}
 	for _, in := range []string{"method", "All", "First"} {
 		t.Run(in, func(t *testing.T) {
@@ -192,20 +177,21 @@ func TestLateGoroutineAfterCrash(t *testing.T) {
 	}
 }
 
-// TestCancelAfterCrashBehindSleep has a deferred step that begins after the sleep has ended. A cancellation must not end that sleep again.
+// TestCancelAfterCrashBehindSleep has a step that begins after the sleep has ended. A cancellation must not end that sleep again.
 func TestCancelAfterCrashBehindSleep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		y := &payment{attempts: make(chan any, 100)}
+		d := new(diary)
 		cancelled := make(chan struct{})
 		c, pid := startOne(t, func(p *process) error {
 			if y.hasCrashed.Load() {
 				<-cancelled
 			}
 			outcome := "cancelled"
-			defer func() { _ = y.pay(p, outcome) }()
+			p.Compensate(func(p *process) error { return d.step(p, "void "+outcome, 0) })
 			p.Sleep("limit", time.Second)
 			outcome = "expired"
-			return nil
+			return y.pay(p, outcome)
 		}, mode)
 		first := y.next(t)
 		c.Kill(0)
@@ -215,7 +201,7 @@ func TestCancelAfterCrashBehindSleep(t *testing.T) {
 			t.Error(err)
 		}
 		close(cancelled)
-		time.Sleep(time.Minute)
+		d.want(t, time.Minute, "void expired")
 		if len(y.attempts) > 0 {
 			t.Errorf("the first attempt has got %v, and one after the cancellation %v", first, <-y.attempts)
 		}

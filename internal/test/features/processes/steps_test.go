@@ -16,32 +16,24 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
-// TestParallelSteps has steps in several goroutines, one of which fails at first. The functions that the process has
-// deferred must not begin steps after a failure.
+// TestParallelSteps has steps in several branches, one of which fails at first. That failure must not begin a compensation.
 func TestParallelSteps(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		s := newServices()
 		_, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-			done := false
-			defer func() {
-				if !done {
-					_ = p.Step("compensate", func(_ context.Context, key string) error { s.call("compensate", key); return nil })
-				}
-			}()
-			var all sync.WaitGroup
+			p.Compensate(func(p *process) error { return s.note(p, "compensate") })
 			var results [10]string
-			for i := range results {
-				all.Go(func() {
-					results[i], _ = cajun.Step(p, fmt.Sprint("part ", i), func(_ context.Context, key string) (string, error) {
-						if s.call(fmt.Sprint("part ", i), key) == 1 && i == 3 {
-							return "", errors.New("not now")
-						}
-						return fmt.Sprint(i), nil
-					})
+			if err := cajun.All(p, "parts", 0, each(len(results), func(p *process, i int) (err error) {
+				results[i], err = cajun.Step(p, fmt.Sprint("part ", i), func(_ context.Context, key string) (string, error) {
+					if s.call(fmt.Sprint("part ", i), key) == 1 && i == 3 {
+						return "", errors.New("not now")
+					}
+					return fmt.Sprint(i), nil
 				})
+				return err
+			})...); err != nil {
+				return err
 			}
-			all.Wait()
-			done = true
 			return setEnd(p, fmt.Sprint(results))
 		}, cajun.WithProcessReplay(false))
 		if got := await(t, pid, "end").GetStringValue(); got != "[0 1 2 3 4 5 6 7 8 9]" {
@@ -59,10 +51,10 @@ func TestMistakes(t *testing.T) {
 	nothing := func(context.Context, string) error { return nil }
 	for want, f := range map[string]func(p *process) error{
 		`two steps have the name "x"`: func(p *process) error { _ = p.Step("x", nothing); return p.Step("x", nothing) },
-		"inside of a turn": func(p *process) error {
+		"inside of a step": func(p *process) error {
 			return p.Turn("outer", func(context.Context, *order) error { return p.Step("inner", nothing) })
 		},
-		`"inner" begins inside of a turn`: func(p *process) error {
+		`"inner" begins`: func(p *process) error {
 			cajun.Wait(p, "outer", day, func(*order) (bool, bool) { return true, p.Step("inner", nothing) == nil })
 			return nil
 		},
@@ -76,16 +68,6 @@ func TestMistakes(t *testing.T) {
 		},
 		"cannot be encoded": func(p *process) error {
 			_, err := cajun.Step(p, "x", func(context.Context, string) (any, error) { return func() {}, nil })
-			return err
-		},
-		"wait for its goroutines": func(p *process) error {
-			began := make(chan bool)
-			go p.Step("x", func(ctx context.Context, _ string) error { close(began); <-ctx.Done(); return ctx.Err() })
-			<-began
-			return nil
-		},
-		"use the one that the branch gets": func(p *process) error {
-			_, err := cajun.First(p, "first", func(*process) error { return p.Step("x", nothing) })
 			return err
 		},
 		"give First at least one": func(p *process) error { _, err := cajun.First(p, "first"); return err },
@@ -178,21 +160,19 @@ func TestReplay(t *testing.T) {
 	})
 }
 
-// TestPanic checks that a panic is a failure of the run, also in a goroutine of the process.
+// TestPanic checks that a panic is a failure of the run, also in the step of a branch.
 func TestPanic(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		s := newServices()
 		_, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-			var all sync.WaitGroup
-			all.Go(func() {
-				_ = p.Step("x", func(_ context.Context, key string) error {
+			_ = cajun.All(p, "all", 0, func(p *process) error {
+				return p.Step("x", func(_ context.Context, key string) error {
 					if s.call("x", key) == 1 {
 						panic("in a step")
 					}
 					return nil
 				})
 			})
-			all.Wait()
 			if s.call("top", "") < 4 {
 				panic("at the top")
 			}

@@ -145,12 +145,6 @@ func (f *forest) Cancel(ctx context.Context, line randomprocess.Line) error {
 	return grove(f.cluster.Client(), line.Key).cancel(ctx, line.Method)
 }
 
-// startingWith returns the option that starts all workflows with a version, which may be 0.
-func startingWith(version int) cajun.Option {
-	return cajun.Options(cajun.WithProcessVersion(grovePid.Saga, version), cajun.WithProcessVersion(grovePid.Tree, version),
-		cajun.WithProcessVersion(grovePid.Twig, version), cajun.WithProcessVersion(grovePid.Leaf, version))
-}
-
 func (f *forest) host() cajun.Option {
 	run := replying(func(p *process, id int64) (int64, error) { return randomprocess.Run(f.ledger, f, p, id) }).run
 	return cajun.HostWithState(groves, newOrder, cajun.HandleProcessWithReply(groveTree, run), cajun.HandleProcessWithReply(groveTwig, run),
@@ -218,7 +212,7 @@ func (f *forest) disturb(r *rand.Rand, stores *faults.Stores) {
 var treeSeeds = flag.Int("trees.seeds", 0, "the number of seeds of TestTrees, instead of the default")
 
 // TestTrees runs random programs with branches, children and compensations, while nodes are killed and added, and while processes are
-// cancelled. Each seed runs without and with a version. Package randomprocess has the promises.
+// cancelled. Package randomprocess has the promises.
 //
 // A seed does not fix the order of goroutines, so repeat a failure with -count.
 func TestTrees(t *testing.T) {
@@ -229,20 +223,11 @@ func TestTrees(t *testing.T) {
 		seeds = thorough.Rounds(10, 50)
 	}
 	for n := range seed.Range(t, cmp.Or(*treeSeeds, seeds)) {
-		for version := range 2 {
-			t.Run(fmt.Sprint("seed ", n, " version ", version), func(t *testing.T) {
-				bubble.Test(t, func(t *testing.T) { playForest(t, n, version) })
-			})
-		}
+		t.Run(fmt.Sprint("seed ", n), func(t *testing.T) { bubble.Test(t, func(t *testing.T) { playForest(t, n) }) })
 	}
 }
 
-// TestCrashInDeferredStepOfLoser has a seed that kills the node in the deferred step of a branch whose result came too late for First.
-func TestCrashInDeferredStepOfLoser(t *testing.T) {
-	fakeTime(t, func(t *testing.T) { playForest(t, 240901780, 0) })
-}
-
-func playForest(t *testing.T, n uint64, version int) {
+func playForest(t *testing.T, n uint64) {
 	random := func(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(n, stream)) }
 	r := random(0)
 	stores := faults.NewStores(seed.New(n, 1))
@@ -251,7 +236,7 @@ func playForest(t *testing.T, n uint64, version int) {
 		Unit: faults.Pick(r, time.Millisecond, 10*time.Millisecond, 100*time.Millisecond)})
 	t.Cleanup(func() { time.Sleep(time.Minute); stores.Wait() }) // stopped nodes do not wait for steps that ignore their context
 	f.cluster = neutral.Start(t, faults.Pick(r, 1, 1, 2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
-		cajun.WithState(stores.Connect().State(memstate.New())), startingWith(version),
+		cajun.WithState(stores.Connect().State(memstate.New())),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(f, &slog.HandlerOptions{Level: slog.LevelWarn}))))
 	f.cluster.Client()
 	stores.SetPace(faults.Pick(r, 0, time.Millisecond, 5*time.Millisecond), 0)

@@ -27,9 +27,9 @@ func TestPause(t *testing.T) {
 		ran := make(chan bool, 10)
 		begin := func(opts ...cajun.Option) (*cajun.Node, cajun.Pid) {
 			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(records),
-				cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, r *wrapperspb.Int64Value) error {
-					defer p.Step("after the wait", func(context.Context, string) error { ran <- true; return nil })
-					return waitsForApproval(p, r)
+				cajun.WithTransport(memlink.NewNetwork().Transport()), host(func(p *process, _ *wrapperspb.Int64Value) error {
+					cajun.Wait(p, "approval", 30*day, approved)
+					return errors.Join(p.Step("after the wait", func(context.Context, string) error { ran <- true; return nil }), setEnd(p, 1))
 				}), cajun.Options(opts...), neutral.Options(t))
 			if err != nil {
 				t.Fatal(err)

@@ -114,7 +114,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 		if err := pprof.Lookup("goroutine").WriteTo(&stacks, 1); err != nil {
 			t.Fatal(err)
 		}
-		return !strings.Contains(stacks.String(), "internal/task/process.(*") && !strings.Contains(stacks.String(), "/unversioned.(*")
+		return !strings.Contains(stacks.String(), "internal/task/process.(*") && !strings.Contains(stacks.String(), "internal/task/script.(*")
 	})
 	t.Log("no goroutines after", time.Since(began))
 	until(t, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })
@@ -133,16 +133,14 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 	}
 }
 
-// TestWaitBesideSteps has a goroutine that waits for days, while another one makes steps with failures and pauses between
+// TestWaitBesideSteps has a branch that waits for days, while another one makes steps with failures and pauses between
 // them. Neither may hold the other up.
 func TestWaitBesideSteps(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		s := newServices()
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
-			var all sync.WaitGroup
 			var yes bool
-			all.Go(func() { yes, _ = cajun.Wait(p, "approval", 30*day, approved) })
-			all.Go(func() {
+			_ = cajun.All(p, "both", 0, func(p *process) error { yes, _ = cajun.Wait(p, "approval", 30*day, approved); return nil }, func(p *process) error {
 				for i := range 3 {
 					_ = p.Step(fmt.Sprint("step ", i), func(_ context.Context, key string) error {
 						if s.call(fmt.Sprint("step ", i), key) < 3 {
@@ -152,9 +150,8 @@ func TestWaitBesideSteps(t *testing.T) {
 					})
 					time.Sleep(300 * time.Millisecond) // longer than a run stays in memory while it waits
 				}
-				_ = p.Turn("steps", func(_ context.Context, o *order) error { return o.set("steps", 1) })
+				return p.Turn("steps", func(_ context.Context, o *order) error { return o.set("steps", 1) })
 			})
-			all.Wait()
 			return setEnd(p, yes)
 		}, cajun.WithProcessReplay(false))
 		await(t, pid, "steps")
