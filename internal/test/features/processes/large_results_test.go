@@ -125,14 +125,17 @@ func TestManyResults(t *testing.T) {
 		var l *library
 		l = startLibrary(t, func(p *process, _ *blob) error {
 			err := fetch(p, "first", content(0, mib))
-			before := l.store.pieces.Load()
+			var before int64
 			for i := 1; i < 500 && err == nil; i++ {
 				size := 100_000
 				if i >= 334 {
 					size = 2000
 				}
 				err = fetch(p, fmt.Sprint(i), content(i, size))
-				if i == lastInRow {
+				switch i - 1 { // the result that is stored by now
+				case 0:
+					before = l.store.pieces.Load()
+				case lastInRow:
 					early.CompareAndSwap(0, 1+l.store.pieces.Load()-before)
 				}
 			}

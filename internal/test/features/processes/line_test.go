@@ -160,7 +160,7 @@ func TestCancellationDuringReplay(t *testing.T) {
 			t.Error(err)
 		}
 		d.want(t, time.Minute, "quick, undo hotel")
-		if len(again) > 0 && !isReplaying(t) {
+		if len(again) > replaysFor(t, 2) {
 			t.Errorf("the compensation has needed %d further runs", len(again))
 		}
 	})
@@ -201,5 +201,10 @@ func TestCancelledBehindLimit(t *testing.T) {
 	}
 }
 
-// isReplaying reports whether a test of inBothModes runs the code again after each step.
-func isReplaying(t *testing.T) bool { return strings.HasSuffix(t.Name(), "/replay") }
+// replaysFor returns how often the mode of inBothModes may run the code again because of so many ends of steps.
+func replaysFor(t *testing.T, ends int) int {
+	if strings.HasSuffix(t.Name(), "/replay") {
+		return ends
+	}
+	return 0
+}

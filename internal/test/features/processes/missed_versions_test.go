@@ -133,7 +133,11 @@ func TestRollbackOfCompensation(t *testing.T) {
 			_ = cajun.All(p, "extras", 0, branches(isNew, func(p *process) error { p.Sleep("soon", time.Second); return errBusy }, car(d))...)
 		}, "car, hotel", "undo hotel, undo car"},
 		"compensation at the end of a branch": {func(d *diary, p *process, isNew bool) {
-			_ = cajun.All(p, "extras", 0, branches(isNew, nothing, func(p *process) error { defer d.undo(p, "undo car"); return d.step(p, "car", 0) })...)
+			_ = cajun.All(p, "extras", 0, branches(isNew, nothing, func(p *process) error {
+				err := d.step(p, "car", 0)
+				d.undo(p, "undo car")
+				return err
+			})...)
 		}, "car, hotel", "undo hotel, undo car"},
 		"inner branch of an open All": {func(d *diary, p *process, isNew bool) {
 			_ = cajun.All(p, "extras", 0, branches(isNew, pause, func(p *process) error { return cajun.All(p, "inner", 0, car(d)) })...)

@@ -98,7 +98,8 @@ func TestRetryBesideASlowStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c, _ := startOne(t, func(p *process) error {
-			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "soon", 2, time.Second) }, func(p *process) error { return s.failing(p, "late", 2, time.Hour) },
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "soon", 2, time.Second) },
+				func(p *process) error { return s.failing(p, "late", 2, time.Hour) },
 				func(p *process) error { return s.slow(p, "model", 4*time.Minute) })
 		}, mode)
 		s.want(t, time.Minute, map[string]int{"soon": 3, "late": 1, "model": 0})
@@ -137,7 +138,8 @@ func TestAttemptsCountPerStep(t *testing.T) {
 		s := newServices()
 		c := startWith(t, limit(3), func(p *process) error {
 			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 5, 10*time.Second) }, s.pages,
-				func(p *process) error { return s.failing(p, "early", 2, 3*time.Second) }, func(p *process) error { return s.failing(p, "other", 2, 7*time.Second) },
+				func(p *process) error { return s.failing(p, "early", 2, 3*time.Second) },
+				func(p *process) error { return s.failing(p, "other", 2, 7*time.Second) },
 				func(p *process) error { return s.failing(p, "late", 1, time.Hour) })
 		}, mode)
 		s.want(t, time.Minute, map[string]int{"tool": 3, "early": 3, "other": 3, "page 7": 1})
@@ -157,7 +159,8 @@ func TestRateCountsEachRetry(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
-			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 1, time.Second) }, func(p *process) error { return s.slow(p, "model", 10*time.Second) })
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "tool", 1, time.Second) },
+				func(p *process) error { return s.slow(p, "model", 10*time.Second) })
 		}, mode)
 		s.want(t, 50*time.Second, map[string]int{"tool": 1, "model": 1})
 		s.want(t, 30*time.Second, map[string]int{"tool": 2})
@@ -213,7 +216,8 @@ func TestOperatorKeepsTheCount(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
 		c := startWith(t, limit(4), func(p *process) error {
-			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "a", 99, time.Minute) }, func(p *process) error { return s.failing(p, "b", 99, time.Minute) })
+			return cajun.All(p, "all", 0, func(p *process) error { return s.failing(p, "a", 99, time.Minute) },
+				func(p *process) error { return s.failing(p, "b", 99, time.Minute) })
 		}, mode)
 		s.want(t, 150*time.Second, map[string]int{"a": 3, "b": 3})
 		if err := change(t, c, adminv1.Process_STATUS_FAILING, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -47,7 +48,6 @@ func TestResultsKeepTheirOrder(t *testing.T) {
 
 // TestAnswerBeforeDeadline waits for both with First. The deadline passes during the step of the answer, or later.
 func TestAnswerBeforeDeadline(t *testing.T) {
-	neutral.Except(t, neutral.NoMetrics)
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		for _, crashes := range []bool{false, true} {
 			s := newServices()
@@ -73,8 +73,8 @@ func TestAnswerBeforeDeadline(t *testing.T) {
 			c.Kill(0)
 			c.Advance(2 * time.Hour)
 			c.Restart(0)
-			for range 5 {
-				sleeps(t, c, pid)
+			for i := range 5 {
+				until(t, "the sleep", func() bool { return strings.HasSuffix(shown(t, c, pid), fmt.Sprint("delivery ", i, "…")) })
 				c.Advance(day)
 			}
 			await(t, pid, "end")

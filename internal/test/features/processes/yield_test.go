@@ -39,7 +39,7 @@ func TestReplayIsNoRest(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if got := result(); got != "1" || (runs.Load() > 5 && !isReplaying(t)) {
+		if got := result(); got != "1" || int(runs.Load()) > 5+replaysFor(t, 11) {
 			t.Errorf("the result is %s after %d runs", got, runs.Load())
 		}
 	})
