@@ -16,8 +16,6 @@ import (
 type payment struct {
 	attempts   chan any
 	hasCrashed atomic.Bool
-	// never is closed after the test.
-	never <-chan struct{}
 }
 
 func (y *payment) pay(p *process, argument any) error {
@@ -34,7 +32,7 @@ func (y *payment) pay(p *process, argument any) error {
 // wantSameArguments runs a process that pays. It kills the node in the first attempt, and after some more.
 func wantSameArguments(t *testing.T, f func(*process, *payment) error, more ...func() cajun.Option) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		y := &payment{attempts: make(chan any, 100), never: t.Context().Done()}
+		y := &payment{attempts: make(chan any, 100)}
 		for _, option := range more {
 			mode = cajun.Options(mode, option())
 		}
