@@ -17,6 +17,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/task/processlog"
 	"github.com/cajun-go/cajun/processcheck"
@@ -32,8 +33,7 @@ const maxRecorded = 100
 //	c := cajuntest.Start(t, 1, shopv1cajun.HostOrder(newOrder, fulfilment{}), cajuntest.CheckProcesses(t))
 //
 // When the test ends, it replays the workflows that earlier runs of this test have recorded in testdata/processes, for all versions that
-// the code supports. The test fails if one would stop, and the error names both steps. It also fails if there is no workflow with a version
-// to replay.
+// the code supports. The test fails if one would stop, and the error names both steps. It also fails if there is no workflow to replay.
 //
 // If the test has run a version that has no file yet, CheckProcesses writes one, and fails the test once: commit the file. A file has up to
 // 100 workflows that differ in their steps, with their requests and results. It changes only if the code adds steps behind the end of a
@@ -115,8 +115,8 @@ func (r *processRecorder) Ended(e process.Log) {
 
 // add keeps a log, unless it has the shape of another one.
 func (r *processRecorder) add(ctx context.Context, method string, l processlog.Log) error {
-	file := processlog.File{Kind: l.Kind, Method: method, Version: l.Row.GetMessage().GetVersion()}
-	if file.Version == 0 || len(l.Steps) == 0 {
+	file := processlog.File{Kind: l.Kind, Method: method, Version: journal.VersionOf(l.Row)}
+	if !journal.HasLog(l.Row) || len(l.Steps) == 0 {
 		return nil
 	}
 	l, err := l.Whole(ctx)
@@ -171,7 +171,7 @@ func (r *processRecorder) check() {
 	case err != nil:
 		r.t.Errorf("cajuntest: the workflows cannot be recorded: %v", err)
 	case isEmpty && !hasWritten:
-		r.t.Error("cajuntest: CheckProcesses has checked nothing, because the test has run no step of a workflow with a version")
+		r.t.Error("cajuntest: CheckProcesses has checked nothing, because the test has run no step of a workflow")
 	case !hasWritten:
 		r.t.Logf("cajuntest: replayed the workflows in %s:\n%v", r.dir, report)
 	}

@@ -22,7 +22,7 @@ import (
 )
 
 // ErrNoLogs is in the error of a [Run] that has replayed no workflow, and has therefore checked nothing.
-var ErrNoLogs = errors.New("no workflow with a version and a stored step was found, so nothing was checked")
+var ErrNoLogs = errors.New("no workflow with a stored step was found, so nothing was checked")
 
 // Logs is a source of workflows with their stored steps.
 type Logs struct {
@@ -35,7 +35,7 @@ type Logs struct {
 // The error is nil only if at least one workflow was replayed, and none would stop. The report is also valid with an error. If ctx ends or
 // a store fails, it covers only the workflows until then.
 //
-// Run ignores the actor types that the program does not host. Workflows without a version are counted, but cannot be replayed. A replay
+// Run ignores the actor types that the program does not host. Workflows of earlier releases are converted in memory. A replay
 // compares steps, not the values that the code computes for them.
 func Run(ctx context.Context, logs Logs, program ...cajun.Option) (Report, error) {
 	if logs.read == nil {

@@ -19,11 +19,12 @@ type Report struct {
 // Count has the numbers of the workflows with one version of a method.
 type Count struct {
 	Kind, Method string
-	// Version is 0 for workflows without a version.
-	Version int
-	// Passed counts the workflows whose steps the code fits, and Failed those that would stop. Skipped counts those that have no version,
-	// or no stored step.
+	Version      int
+	// Passed counts the workflows whose steps the code fits, and Failed those that would stop. Skipped counts those without a stored step.
 	Passed, Failed, Skipped int
+	// NeedIsNew counts the workflows of earlier releases for which Process.IsNew is false, or which are not converted yet. If it is 0, the
+	// calls of IsNew can go.
+	NeedIsNew int
 }
 
 // Problem is a workflow that the program cannot continue.
@@ -51,7 +52,11 @@ func (p Problem) String() string {
 func (r Report) String() string {
 	var text strings.Builder
 	for _, c := range r.Counts {
-		fmt.Fprintf(&text, "%s.%s, version %d: %d passed, %d failed, %d skipped\n", c.Kind, c.Method, c.Version, c.Passed, c.Failed, c.Skipped)
+		fmt.Fprintf(&text, "%s.%s, version %d: %d passed, %d failed, %d skipped", c.Kind, c.Method, c.Version, c.Passed, c.Failed, c.Skipped)
+		if c.NeedIsNew > 0 {
+			fmt.Fprintf(&text, "; %d may still need IsNew", c.NeedIsNew)
+		}
+		text.WriteByte('\n')
 	}
 	for _, p := range r.Problems {
 		fmt.Fprintln(&text, p)

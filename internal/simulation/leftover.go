@@ -9,7 +9,6 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -56,7 +55,7 @@ func (r *Run) failingWork() (found []failingTask) {
 			hasFailed := isDead || retry.GetAttempts() > 0 || retry.GetDiffers()
 			if task.Sort != journal.Step && task.Sort != journal.EndedProcess && hasFailed {
 				found = append(found, failingTask{taskID{a, task.Number, task.Name}, task.GetMessage(), retry,
-					isDead && retry.GetRetryNanos() == 0, process.HasStopped(task.StoredTask) || retry.GetDiffers()})
+					isDead && retry.GetRetryNanos() == 0, retry.GetDiffers()})
 			}
 		}
 	}

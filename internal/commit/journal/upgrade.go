@@ -18,6 +18,7 @@ import (
 //	v0.1.0            turns that have not ended                   format1.go, because only their handlers can finish them
 //	v0.4.0            steps that have not seen an error's causes  CausesSince
 //	v0.5.0, v0.6.0    guard bytes before a request                UpgradeTask
+//	up to v0.6.0      processes without a log                     script.Convert, because only their code can order their steps
 //	up to v0.6.0      a request's hash without its digest         matchesHash
 
 // matchesHash reports whether req has a hash that was stored without a digest, under one of the names of its method. If the node that stored

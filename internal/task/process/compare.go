@@ -1,15 +1,18 @@
 package process
 
 import (
+	"cmp"
 	"context"
 	"maps"
 
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/script"
 )
 
 // Compare returns nil if the code of a method, with a version, comes to all entries in the log of a process. It returns a *script.Difference
-// if it does not. Other errors give no answer: a value cannot be read, the code hangs, or ctx has ended.
+// if it does not. Other errors give no answer: a value cannot be read, the code hangs, or ctx has ended. A process without a log is
+// converted in memory.
 //
 // It is the replay with which each run begins. It needs no node, runs no step, and stores nothing. The method needs only Spec and Code.
 func Compare(ctx context.Context, version uint32, p Log) error {
@@ -26,6 +29,11 @@ func Compare(ctx context.Context, version uint32, p Log) error {
 	r := newDetachedRun(ctx, p.Method, p.Key, p.Row, p.Steps, read)
 	d := newDriver(r, version, maps.Clone(p.Steps))
 	r.driver = d
+	if !journal.HasLog(p.Row) {
+		_, err := d.convertedRows()
+		return cmp.Or(context.Cause(ctx), err, r.Refusal())
+	}
+
 	pass := newPass(r, version, &d.log)
 	err := pass.replay()
 	if err == nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun/internal/commit/collection"
 )
 
-// This file keeps the request of an ended process with a version for operators, and the replies of its children. No field with
+// This file keeps the request of an ended process for operators, and the replies of its children. No field with
 // debug_redact outlives its process. Any other result can be the value of such a field, so only its size is kept.
 
 const (

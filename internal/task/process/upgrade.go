@@ -23,6 +23,7 @@ func (p *pass) convert(code script.Code) error {
 		Steps:       p.log.rows,
 		IsCancelled: row.GetMessage().GetCancelledNanos() != 0,
 		HasFailed:   row.GetMessage().GetHasFailed(),
+		HasCrashed:  row.GetRetry().GetCrashes() > 0,
 		Allowed:     max(row.GetAllowedNanos(), row.GetWaivedNanos()),
 		AfterErrors: row.GetAfterErrors(),
 	}
@@ -34,15 +35,7 @@ func (p *pass) convert(code script.Code) error {
 
 // migrate is Execute for a process without a log.
 func (d *driver) migrate() error {
-	old := d.log.rows
-	converted := &log{rows: old}
-	p := newPass(d.Run, 0, converted)
-	err := p.replay()
-	_ = p.close() // a later run reports a deferred step
-	if err == nil {
-		err = d.verify(converted.rows)
-	}
-
+	converted, err := d.convertedRows()
 	switch {
 	case d.Context.Err() != nil:
 		return ErrStopped
@@ -51,24 +44,36 @@ func (d *driver) migrate() error {
 	case d.Refusal() != nil:
 		return d.Refusal()
 	}
-	return d.StoreLog(old, converted.rows)
+	return d.replaceSteps(d.log.rows, converted)
 }
 
-// verify replays a new log. Code that is not deterministic then stops while it can still be corrected, because steps match by name.
-func (d *driver) verify(rows map[string]*statev1.Step) error {
-	p := newPass(d.Run, 0, &log{rows: maps.Clone(rows)})
-	p.hasLog = true
-	err := p.replay()
-	_ = p.close()
-	if !p.IsAtEnd() {
-		return err
+// convertedRows returns the log of a process without one. It replays that log once. Code that is not deterministic then stops while it can
+// still be corrected, because steps match by name.
+func (d *driver) convertedRows() (map[string]*statev1.Step, error) {
+	converted := &log{rows: d.log.rows}
+	conversion := newPass(d.Run, 0, converted)
+	err := conversion.replay()
+	_ = conversion.close() // a later run reports a deferred step
+	if err != nil {
+		return nil, err
 	}
-	return nil
+
+	check := newPass(d.Run, 0, &log{rows: maps.Clone(converted.rows)})
+	check.hasLog = true
+	err = check.replay()
+	_ = check.close()
+	if difference, differs := err.(*script.Difference); differs {
+		difference.IsOld = true
+	}
+	if !check.IsAtEnd() {
+		return nil, err
+	}
+	return converted.rows, nil
 }
 
-// StoreLog replaces the old steps of the process by a log. It returns ErrAgain unless the run has to stop: the next run finds either a log,
+// replaceSteps replaces the old steps of the process by a log. It returns ErrAgain unless the run has to stop: the next run finds either a log,
 // or steps that convert to the same one.
-func (r *Run) StoreLog(old, log map[string]*statev1.Step) error {
+func (r *Run) replaceSteps(old, log map[string]*statev1.Step) error {
 	number := r.Process.Number
 	var plan Rewind
 	for _, name := range slices.SortedFunc(maps.Keys(log), func(a, b string) int { return cmp.Compare(log[a].GetBegins(), log[b].GetBegins()) }) {

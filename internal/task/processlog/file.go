@@ -17,6 +17,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/processview"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 )
 
 // This file has the form of logs in test data. Users commit these files, so later releases must read them.
@@ -116,13 +117,14 @@ func Decode(text []byte) (File, []Log, error) {
 	if err := json.Unmarshal(text, &content); err != nil {
 		return File{}, nil, err
 	}
-	if content.Kind == "" || content.Method == "" || content.Version == 0 || len(content.Logs) == 0 {
-		return File{}, nil, errors.New("it lacks the kind, the method, the version or the workflows")
+	if content.Kind == "" || content.Method == "" || len(content.Logs) == 0 {
+		return File{}, nil, errors.New("it lacks the kind, the method or the workflows")
 	}
 
 	var logs []Log
 	for _, encoded := range content.Logs {
-		message := &statev1.Message{Kind: content.Kind, Key: encoded.Key, Method: content.Method, Version: content.Version, Payload: encoded.Request}
+		message := &statev1.Message{Kind: content.Kind, Key: encoded.Key, Method: content.Method, Version: journal.StoredVersion(content.Version),
+			Payload: encoded.Request}
 		l := Log{Kind: content.Kind, Key: encoded.Key, HasEnded: encoded.HasEnded, Steps: make(map[string]*statev1.Step),
 			Row: &statev1.StoredTask{Message: message, StartedNanos: encoded.Started.UnixNano()}}
 		for _, step := range encoded.Steps {

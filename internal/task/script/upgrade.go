@@ -25,6 +25,8 @@ type Old struct {
 	Steps map[string]*statev1.Step
 	// IsCancelled is true if the process is cancelled, and HasFailed if its compensations have begun.
 	IsCancelled, HasFailed bool
+	// HasCrashed is true if a node may have crashed behind the latest stored step. A step may then have begun without a row.
+	HasCrashed bool
 	// Allowed is the time up to which the code need not come to the stored steps, because an operator has allowed that.
 	Allowed int64
 	// AfterErrors has the times that followed an error which a Resend has removed. The code may take another way from there.
@@ -374,13 +376,37 @@ func (x *Script) wasNew(b *branch, name string) bool {
 	}
 	x.used[name] = true
 	if x.steps[name] == nil {
-		hasPassed := c.hasMore(b) || (c.HasFailed && !b.isUndo)
-		for at := b; at != nil; at = at.around() {
-			hasPassed = hasPassed || (at.group != nil && c.Steps[at.group.name].GetEndedNanos() != 0)
-		}
-		now := x.host.Now()
-		x.steps[name] = &statev1.Step{Kind: statev1.Step_KIND_MARK, Value: strconv.AppendBool(nil, !hasPassed), BeganNanos: now,
-			EndedNanos: now, KnowsCauses: true}
+		c.storeAnswer(b, name)
 	}
 	return !isOldSide(x.steps[name])
+}
+
+// storeAnswer answers an IsNew that the process has not asked yet.
+func (c *conversion) storeAnswer(b *branch, name string) {
+	hasPassed := c.hasMore(b) || (c.HasFailed && !b.isUndo)
+	for at := b; at != nil; at = at.around() {
+		hasPassed = hasPassed || (at.group != nil && c.Steps[at.group.name].GetEndedNanos() != 0)
+	}
+
+	// The new side could repeat a step in flight or lose its compensation, and the old side could skip a step that is due.
+	isInDoubt := c.HasCrashed && !hasPassed
+	if isInDoubt && c.Allowed == 0 {
+		c.x.fail(c.difference("a crash of its node, after which a step may have begun without a trace",
+			fmt.Sprintf("asks IsNew for %q there, which is false if you allow the workflow", strings.TrimPrefix(name, answerPrefix))))
+	}
+
+	now := c.x.host.Now()
+	isNew := !hasPassed && !isInDoubt
+	c.x.steps[name] = &statev1.Step{Kind: statev1.Step_KIND_MARK, Value: strconv.AppendBool(nil, isNew), BeganNanos: now, EndedNanos: now,
+		KnowsCauses: true}
+}
+
+// HasOldSide reports whether IsNew is false for a process with these steps.
+func HasOldSide(steps map[string]*statev1.Step) bool {
+	for name, row := range steps {
+		if isAnswer(name, row) && isOldSide(row) {
+			return true
+		}
+	}
+	return false
 }
