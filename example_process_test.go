@@ -33,7 +33,7 @@ func (f buyFunc) Buy(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error
 // pays only once, because the step's result is recorded.
 //
 //	rpc Buy(BuyRequest) returns (google.protobuf.Empty) {
-//	  option (cajun.v1.method) = {process: true, version: 1, oldest_version: 1};
+//	  option (cajun.v1.method) = {process: true};
 //	}
 func ExampleProcess() {
 	buy := func(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error {
@@ -207,7 +207,7 @@ func (dealer) Quote(p *cajun.Process[dealer], _ *libraryv1.BuyRequest) (*library
 // A workflow waits for the reply of a child workflow in another actor.
 //
 //	rpc Quote(BuyRequest) returns (Offer) {
-//	  option (cajun.v1.method) = {process: true, version: 1, oldest_version: 1};
+//	  option (cajun.v1.method) = {process: true};
 //	}
 func ExampleAwait() {
 	buy := func(p *cajun.Process[*purchase], r *libraryv1.BuyRequest) error {

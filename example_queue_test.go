@@ -24,7 +24,7 @@ func (f deliverFunc) Deliver(p *cajun.Process[*endpoint], w *shopv1.Webhook) err
 // A webhook fails permanently, and blocks those behind it until an operator skips it.
 //
 //	rpc Deliver(Webhook) returns (google.protobuf.Empty) {
-//	  option (cajun.v1.method) = {process: true, version: 1, oldest_version: 1, queue: {strict_order: true, rate: {count: 5, per: {seconds: 1}}}};
+//	  option (cajun.v1.method) = {process: true, queue: {strict_order: true, rate: {count: 5, per: {seconds: 1}}}};
 //	}
 func ExampleQueueOf() {
 	deliver := func(p *cajun.Process[*endpoint], w *shopv1.Webhook) error {

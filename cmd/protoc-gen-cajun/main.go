@@ -1,7 +1,6 @@
 // protoc-gen-cajun is a plugin for buf and protoc. It generates code for every protobuf service
 // with the option (cajun.v1.durable_actor) or (cajun.v1.actor): an interface that the actor
-// implements, an option that hosts the actor, and a Pid type that calls it. It warns of each
-// workflow without a version in an actor with a state or a durable_actor.
+// implements, an option that hosts the actor, and a Pid type that calls it.
 //
 // The code goes into a package below the package of the messages. For example, the actors of
 // bank/v1/bank.proto, whose messages are in package bankv1, are in bankv1cajun/bank.cajun.go. So
@@ -31,7 +30,7 @@ func main() {
 	if len(os.Args) > 1 || command.ByHand(os.Stdin) {
 		os.Exit(command.Run(os.Args[1:], os.Stdout, os.Stderr))
 	}
-	if err := plugin.Run(os.Stdin, os.Stdout, os.Stderr); err != nil {
+	if err := plugin.Run(os.Stdin, os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "protoc-gen-cajun:", err)
 		os.Exit(1)
 	}

@@ -14,7 +14,7 @@ import (
 
 const versionsPrefix = "versions/"
 
-// Versions is a range of the versions of a process, with both ends. Version 0 stands for processes without a version.
+// Versions is a range of the versions of a process, with both ends.
 type Versions struct{ From, To uint32 }
 
 // VersionsOf returns the versions that the code of a process supports.
@@ -33,16 +33,12 @@ func (v Versions) overlaps(other Versions) bool { return v.From <= other.To && o
 // String returns the range for people, as the object of "workflows with".
 func (v Versions) String() string {
 	switch {
-	case v.To == 0:
-		return "no version"
-	case v.From == 0:
-		return fmt.Sprint("a version below ", uint64(v.To)+1)
-	case v.IsOpen() && v.From == 1:
-		return "a version"
-	case v.IsOpen():
-		return fmt.Sprint("a version above ", v.From-1)
 	case v.From == v.To:
 		return fmt.Sprint("version ", v.From)
+	case v.From == 0:
+		return fmt.Sprint("a version below ", uint64(v.To)+1)
+	case v.IsOpen():
+		return fmt.Sprint("a version above ", v.From-1)
 	}
 	return fmt.Sprintf("a version from %d to %d", v.From, v.To)
 }

@@ -15,7 +15,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -56,7 +55,7 @@ func (c Processes) MoveProcesses(ctx context.Context, r *adminv1.MoveProcessesRe
 	var moves errgroup.Group
 	moves.SetLimit(movesAtOnce)
 	for i, p := range wanted {
-		if p.GetVersion() != 0 && p.GetVersion() == p.GetHostVersion() {
+		if p.HostVersion != nil && p.GetVersion() == p.GetHostVersion() {
 			reply.Unchanged++
 			continue
 		}
@@ -84,11 +83,6 @@ func (c Processes) MoveProcesses(ctx context.Context, r *adminv1.MoveProcessesRe
 
 // move asks the owner of a process to move it. The reason is empty if the process has moved, or has ended meanwhile.
 func (c Processes) move(ctx context.Context, p *adminv1.Process) (isMoved bool, reason string) {
-	// An older owner shows no versions, and its refusal tells so.
-	if p.GetVersion() == 0 && p.HostVersion != nil {
-		return false, process.NoMoveWithoutVersion
-	}
-
 	isMoved, err := dispatch.Change(ctx, c, p.GetKind(), p.GetKey(), link.Task{Kind: link.TaskMoveProcess, Sequence: p.GetNumber()})
 	refusal, _ := errors.AsType[*connect.Error](err)
 	switch code := connect.CodeOf(err); {

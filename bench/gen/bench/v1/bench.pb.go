@@ -697,12 +697,10 @@ const file_bench_v1_bench_proto_rawDesc = "" +
 	"\aAccount\x12E\n" +
 	"\bTransfer\x12\x19.bench.v1.TransferRequest\x1a\x16.bench.v1.AccountState\"\x06\xb2\xfd\x1b\x02\b\x03\x12;\n" +
 	"\x03Add\x12\x14.bench.v1.AddRequest\x1a\x16.bench.v1.AccountState\"\x06\xb2\xfd\x1b\x02\b\x03\x1a\x1b\xaa\xfd\x1b\x17\n" +
-	"\x15bench.v1.AccountState2\xd9\x01\n" +
-	"\x04Trip\x12>\n" +
-	"\x04Book\x12\x15.bench.v1.BookRequest\x1a\x13.bench.v1.TripState\"\n" +
-	"\xb2\xfd\x1b\x068\x01X\x01`\x01\x12>\n" +
-	"\x04Talk\x12\x15.bench.v1.TalkRequest\x1a\x13.bench.v1.TripState\"\n" +
-	"\xb2\xfd\x1b\x068\x01X\x01`\x01\x127\n" +
+	"\x15bench.v1.AccountState2\xd1\x01\n" +
+	"\x04Trip\x12:\n" +
+	"\x04Book\x12\x15.bench.v1.BookRequest\x1a\x13.bench.v1.TripState\"\x06\xb2\xfd\x1b\x028\x01\x12:\n" +
+	"\x04Talk\x12\x15.bench.v1.TalkRequest\x1a\x13.bench.v1.TripState\"\x06\xb2\xfd\x1b\x028\x01\x127\n" +
 	"\x04Show\x12\x15.bench.v1.ShowRequest\x1a\x13.bench.v1.TripState\"\x03\x90\x02\x01\x1a\x18\xaa\xfd\x1b\x14\n" +
 	"\x12bench.v1.TripState2_\n" +
 	"\x05Visit\x12;\n" +

@@ -57,11 +57,6 @@ func TestInitInAnExistingModule(t *testing.T) {
 	f.Run("buf lint && buf format --diff --exit-code && cajun generate && cajun doctor && go test ./...")
 	f.Run("mv gen ours && buf generate && diff -r ours gen && rm -r ours")
 	f.Run("cajun generate --path proto/counter -o ours && buf generate --path proto/counter -o bufs && diff -r ours bufs && rm -r ours bufs")
-	f.Run("sed -i.bak s/durable_actor/actor/ proto/counter/v1/counter.proto")
-	if out := f.Run("cajun generate -o unsafe"); !strings.HasPrefix(out, "proto/counter/v1/counter.proto:") || !strings.Contains(out, "warning") {
-		t.Errorf("without a declared guarantee, cajun generate says\n%s", out)
-	}
-	f.Run("rm -r unsafe && mv proto/counter/v1/counter.proto.bak proto/counter/v1/counter.proto")
 	f.Run("sed -i.bak /go_package/d proto/counter/v1/counter.proto")
 	if out, err := f.Try("cajun generate"); err == nil || !strings.Contains(out, "\nproto/counter/v1/counter.proto:3:1: ") {
 		t.Errorf("cajun generate without a go_package: %v, %s", err, out)

@@ -222,11 +222,11 @@ func optionCases() map[string][]editCase {
 		},
 		"Method.process": {at("remind", "one_way: true", "one_way: true process: true", "h", "w", "Remind a process")},
 		"Method.version": {
-			at("collect", "", "version: 1", "h", "w", "version of Collect from none to 1"),
+			at("collect", "", "version: 1", "h", "w", "version of Collect from 0 to 1"),
 			at("collect", "version: 3", "version: 2", "w", "h", "from 3 to 2; workflows with a version above 2 wait"),
 		},
 		"Method.oldest_version": {
-			at("collect", "version: 1", "version: 1 oldest_version: 1", "w", "h", "workflows with no version wait"),
+			at("collect", "version: 1", "version: 1 oldest_version: 1", "w", "h", "workflows with version 0 wait"),
 			at("collect", "version: 2 oldest_version: 1", "version: 3 oldest_version: 3", "hw", "hw", "below 3 wait.*starts more"),
 		},
 		"Method.queue":   {at("collect", "", "queue: {}", "w", "w", "queue of Collect")},

@@ -40,7 +40,8 @@ func (d *differ) findMissingVersions() {
 			e.do = "keep the version, and put the earlier steps under a new one; for a rollback, see docs/versioning.md"
 		} else {
 			e.change = versionChange("oldest_version", m, old.GetOldestVersion(), m.OldestVersion)
-			e.do = "keep the old path until these workflows and their dead letters have ended; " + moveAdvice(versions)
+			e.do = "keep the old path until these workflows and their dead letters have ended; " +
+				"cajun processes move gives them the new version if their steps fit: see docs/versioning.md"
 		}
 
 		switch {
@@ -57,20 +58,6 @@ func (d *differ) findMissingVersions() {
 	}
 }
 
-// moveAdvice says how the processes with some old versions get a newer one.
-func moveAdvice(versions declared.Versions) string {
-	if versions.To == 0 {
-		return "see docs/unversioned-workflows.md"
-	}
-	return "cajun processes move gives them the new version if their steps fit: see docs/versioning.md"
-}
-
 func versionChange(option string, m *statev1.SchemaMethod, from, to uint32) string {
-	text := func(version uint32) string {
-		if version == 0 {
-			return ""
-		}
-		return fmt.Sprint(version)
-	}
-	return optionEdit{name: option, from: text(from), to: text(to), of: m.Name}.change()
+	return optionEdit{name: option, from: fmt.Sprint(from), to: fmt.Sprint(to), of: m.Name}.change()
 }

@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// checkMaps finds loops over maps that decide the order of steps, compensations or branches. With a version, that is a certain mistake.
-func checkMaps(f codeFile, steps []step, types typeFinder, code *processCode) (found, hints []Finding) {
+// checkMaps finds loops over maps that decide the order of steps, compensations or branches.
+func checkMaps(f codeFile, steps []step, types typeFinder) (found []Finding) {
 	const do = "loop over the sorted keys, such as slices.Sorted(maps.Keys(m))"
 	ast.PreorderStack(f.syntax, nil, func(n ast.Node, above []ast.Node) bool {
 		loop, ok := n.(*ast.RangeStmt)
@@ -18,20 +18,16 @@ func checkMaps(f codeFile, steps []step, types typeFinder, code *processCode) (f
 		if declaration := above[1]; !f.isUnordered(types, declaration, loop.X) {
 			return true
 		}
-		work, what, effect := f.orderedWork(types, loop)
+		work, what := f.orderedWork(types, loop)
 		if work == nil {
 			return true
 		}
 
 		wrong := fmt.Sprintf("%s (line %d) in a loop over a map, whose order differs in each run", what, f.line(work))
-		if code.versionsAt(f, work).has(withVersion) {
-			found = append(found, Finding{f.at(loop), wrong + ": a workflow with a version stops when it is replayed in another order", do})
-		} else {
-			hints = append(hints, Finding{f.at(loop), "hint: " + wrong + ": " + effect, do})
-		}
+		found = append(found, Finding{f.at(loop), wrong + ": the workflow stops when it is replayed in another order", do})
 		return true
 	})
-	return found, hints
+	return found
 }
 
 // isUnordered reports whether an expression is a map, or has its keys or values in the map's order.
@@ -94,17 +90,13 @@ func (f codeFile) onlyReads(above []ast.Node) bool {
 	return false
 }
 
-// orderedWork returns the first code in a loop whose order a process stores, what it does, and the effect of another order.
-func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.Node, what, effect string) {
+// orderedWork returns the first code in a loop whose order a process stores, and what it does.
+func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.Node, what string) {
 	takesProcess := func(e ast.Expr) bool {
 		found := types.of(f, e, 0)
 		signature, ok := found.syntax.(*ast.FuncType)
 		return ok && found.file.isInProcess([]ast.Node{&ast.FuncLit{Type: signature}})
 	}
-	const (
-		ofSteps    = "the process may need many runs after a crash, stop, or leave out a compensation"
-		ofBranches = "branches are stored by their numbers, so a later run can take one for another"
-	)
 	ast.PreorderStack(loop.Body, nil, func(n ast.Node, above []ast.Node) bool {
 		if work != nil {
 			return false
@@ -117,7 +109,6 @@ func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.N
 			if element, ok := n.Lhs[0].(*ast.IndexExpr); ok && counts(loop, element.Index) && takesProcess(n.Rhs[0]) {
 				work = n
 				what = "adds a branch"
-				effect = ofBranches
 			}
 		case *ast.CallExpr:
 			called, isMember := n.Fun.(*ast.SelectorExpr)
@@ -126,24 +117,20 @@ func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.N
 			case isStep:
 				work = n
 				what = "begins a step"
-				effect = ofSteps
 			case isMember && called.Sel.Name == "Compensate" && f.isVariableOfProcess(withoutOptions(called.X)):
 				work = n
 				what = "adds a compensation"
-				effect = ofSteps
 			case dotted(n.Fun) == "append" && slices.ContainsFunc(n.Args, takesProcess) && dotted(n.Args[0]) != "":
 				work = n
 				what = "adds a branch"
-				effect = ofBranches
 			case takesProcess(n.Fun):
 				work = n
 				what = "passes the process to a function"
-				effect = ofSteps
 			}
 		}
 		return true
 	})
-	return work, what, effect
+	return work, what
 }
 
 // counts reports whether a loop counts its rounds in a variable.

@@ -55,7 +55,7 @@ func TestLoopsOverMaps(t *testing.T) {
 			collect + `for _, k := range keys` + step,
 			collect + `if slices.Contains(keys, "a") { for range keys {} }; for _, k := range keys` + step,
 			`for _, list := range f.all() { for _, k := range list` + step + `}`,
-			`for k := range m { g.Go(func() error { return p.With(f.quick).Step(k, f.send) }) }`,
+			`for k := range m { f.timed(func() error { return p.With(f.quick).Step(k, f.send) }) }`,
 		},
 		"adds a compensation": {`for k := range m { p.Compensate(` + branch + `) }`},
 		"passes the process":  {`for k := range m { ship(p, k) }`},
@@ -67,7 +67,7 @@ func TestLoopsOverMaps(t *testing.T) {
 	} {
 		for _, code := range loops {
 			found, hints := checkLoop(code)
-			if len(found) > 0 || len(hints) != 1 || !strings.HasPrefix(hints[0].Where, "order.go:1:") || !strings.Contains(hints[0].Wrong, want) {
+			if len(hints) > 0 || len(found) != 1 || !strings.HasPrefix(found[0].Where, "order.go:1:") || !strings.Contains(found[0].Wrong, want) {
 				t.Errorf("%s: found %q and %q\nwant … %s …", code, found, hints, want)
 			}
 		}
@@ -93,7 +93,7 @@ func TestLoopsOverMaps(t *testing.T) {
 		`for k := range m { byName[k] = append(byName[k], ` + branch + `) }`,
 	} {
 		// The last loop shows that the code was read.
-		if found, hints := checkLoop(code + "\nfor k := range m" + step); len(found) > 0 || len(hints) != 1 || !strings.HasPrefix(hints[0].Where, "order.go:2:") {
+		if found, hints := checkLoop(code + "\nfor k := range m" + step); len(hints) > 0 || len(found) != 1 || !strings.HasPrefix(found[0].Where, "order.go:2:") {
 			t.Errorf("%s: found %q and %q", code, found, hints)
 		}
 	}
@@ -105,7 +105,7 @@ func TestProcessWithoutImport(t *testing.T) {
 	p.addCode(goFile{"types.go", processHead + `type process = cajun.Process[*order]`})
 	p.addCode(goFile{"order.go", code})
 	p.addCode(goFile{"other/order.go", code})
-	if found, hints := checkProcesses(p); len(found) > 0 || len(hints) != 1 || !strings.HasPrefix(hints[0].Where, "order.go:1:") {
-		t.Errorf("found %q and %q, want one hint in order.go", found, hints)
+	if found, hints := checkProcesses(p); len(hints) > 0 || len(found) != 1 || !strings.HasPrefix(found[0].Where, "order.go:1:") {
+		t.Errorf("found %q and %q, want one problem in order.go", found, hints)
 	}
 }

@@ -7,21 +7,17 @@ import (
 	"strings"
 )
 
-// checkProcesses finds code of processes that works only until a run is repeated. Hints are about code that may be right. The kinds tell
-// which processes have a version.
-func checkProcesses(p *project, kinds ...projectKind) (found, hints []Finding) {
+// checkProcesses finds code of processes that works only until a run is repeated. Hints are about code that may be right.
+func checkProcesses(p *project) (found, hints []Finding) {
 	types := typeFinder{p, map[string][]codeFile{}}
 	files := parseCode(p)
-	code := newProcessCode(p, files, kinds)
+	code := newProcessCode(p, files)
 
 	for _, f := range files {
 		steps := f.steps()
-		ofMaps, hintsOfMaps := checkMaps(f, steps, types, code)
-		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps), ofMaps, checkStrayWork(f, code), checkInnerSteps(f, steps, code))
-
-		unversioned := slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return !code.versionsAt(f, s.call).has(withoutVersion) })
-		hints = slices.Concat(hints, checkKeys(f, steps), checkSelects(f, code), checkInnerTurns(f, unversioned), checkReaders(f, steps),
-			hintsOfMaps, checkArrivals(f, unversioned, types), checkIsNew(f, code))
+		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps), checkMaps(f, steps, types), checkStrayWork(f, code),
+			checkInnerSteps(f, steps))
+		hints = slices.Concat(hints, checkKeys(f, steps), checkReaders(f, steps))
 	}
 	return found, hints
 }
@@ -54,53 +50,6 @@ func checkNames(f codeFile, steps []step) (found []Finding) {
 		}
 	}
 	return found
-}
-
-// checkInnerTurns finds a Turn in the function of a Step. It leaves out one whose name may be another one in each attempt.
-func checkInnerTurns(f codeFile, steps []step) (hints []Finding) {
-	for _, turn := range steps {
-		_, constant := text(turn.name)
-		skips := func(s step) bool {
-			return s.kind == "Step" && s.body != nil && contains(s.body, turn.call.Pos()) && (constant || !f.asksForAttempt(s))
-		}
-		if outer := slices.IndexFunc(steps, skips); turn.kind == "Turn" && outer >= 0 {
-			hints = append(hints, Finding{
-				f.at(turn.call),
-				fmt.Sprintf("hint: has a Turn inside of a step (line %d): the next attempt of the step skips the turn, so the actor "+
-					"keeps what a failed attempt has stored", f.line(steps[outer].call)),
-				"return the value from the step, and begin the turn after it; for progress, call an ordinary method of the actor",
-			})
-		}
-	}
-	return hints
-}
-
-// asksForAttempt reports whether the function of a step uses cajun.AttemptFrom.
-func (f codeFile) asksForAttempt(s step) bool {
-	for n := range ast.Preorder(s.body) {
-		if name, ok := n.(*ast.SelectorExpr); ok && f.isCajun(name.X) && name.Sel.Name == "AttemptFrom" {
-			return true
-		}
-	}
-	return false
-}
-
-// checkSelects finds a select among the statements of a process without a version. Those in function literals mostly belong to steps,
-// or stop goroutines.
-func checkSelects(f codeFile, code *processCode) (hints []Finding) {
-	ast.PreorderStack(f.syntax, nil, func(n ast.Node, above []ast.Node) bool {
-		s, isSelect := n.(*ast.SelectStmt)
-		chooses := isSelect && len(s.Body.List) > 1 && f.isInProcess(above)
-		if chooses && code.versionsAt(f, s).has(withoutVersion) {
-			hints = append(hints, Finding{
-				f.at(s),
-				"hint: has a select in a process: its choice is not stored, so a later run may take another branch",
-				"use cajun.First, or one cajun.Wait for several conditions",
-			})
-		}
-		return true
-	})
-	return hints
 }
 
 // isInProcess reports whether the innermost function of a path has a process as a parameter.

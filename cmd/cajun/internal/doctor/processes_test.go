@@ -32,11 +32,9 @@ var mistakes = map[string]struct{ code, where, wrong string }{
 	p.Sleep(name, time.Hour)
 	p.Sleep("pause", time.Hour)
 	return nil`, "order.go:3", `the name "pause"`},
-	"a name twice in goroutines": {`var all sync.WaitGroup
-	all.Go(func() { p.Step("part", f.one) })
-	all.Go(func() { p.Step("part", f.two) })
-	all.Wait()
-	return nil`, "order.go:3", `the name "part"`},
+	"a name twice in branches": {`return cajun.All(p, "parts", 2,
+		func(p *cajun.Process[*order]) error { _ = p.Step("part", f.one)
+			return p.Step("part", f.two) })`, "order.go:3", `the name "part"`},
 	"a name after a branch that goes on": {`if r.GetMail() {
 		_ = p.Step("tell", f.mail)
 	}
@@ -86,14 +84,10 @@ var mistakes = map[string]struct{ code, where, wrong string }{
 	_ = p.Step("rate", func(ctx context.Context, key string) error { return f.get(ctx, key, &rate) })
 	return f.report(rate.Value)`, "order.go:3", "the variable rate"},
 	"a part of a variable": {`parts := make([]string, 3)
-	var all sync.WaitGroup
 	for i := range parts {
-		all.Go(func() {
-			p.Step(fmt.Sprint("part ", i), func(_ context.Context, key string) error { parts[i] = f.part(key); return nil })
-		})
+		p.Step(fmt.Sprint("part ", i), func(_ context.Context, key string) error { parts[i] = f.part(key); return nil })
 	}
-	all.Wait()
-	return f.report(parts)`, "order.go:9", "the variable parts"},
+	return f.report(parts)`, "order.go:5", "the variable parts"},
 	"a variable that ends a loop": {`done := false
 	for i := 0; !done; i++ {
 		p.Step(fmt.Sprint("look ", i), func(_ context.Context, key string) error { done = f.look(key); return nil })
@@ -260,7 +254,7 @@ func TestProcessesInProject(t *testing.T) {
 // TestProcessesInDocs checks the examples of the manual.
 func TestProcessesInDocs(t *testing.T) {
 	var examples [][][]byte
-	for _, page := range []string{"processes.md", "versioning.md", "workflow-reference.md", "unversioned-workflows.md"} {
+	for _, page := range []string{"processes.md", "versioning.md", "workflow-reference.md"} {
 		manual, err := os.ReadFile(filepath.Join(checkout, "docs", page))
 		if err != nil {
 			t.Fatal(err)
@@ -271,7 +265,7 @@ func TestProcessesInDocs(t *testing.T) {
 		}
 		examples = append(examples, ofPage...)
 	}
-	if len(examples) < 15 {
+	if len(examples) < 12 {
 		t.Fatalf("the pages have only %d examples", len(examples))
 	}
 	for _, example := range examples {
@@ -289,37 +283,9 @@ func TestProcessesInDocs(t *testing.T) {
 	}
 }
 
-// TestSelect has a select in a process, and one in a step, where it is harmless.
-func TestSelect(t *testing.T) {
-	const choice = "select {\ncase <-f.paid:\ncase <-f.late:\n}\nreturn nil"
-	if _, hints := checkCode(choice); len(hints) != 1 {
-		t.Errorf("the hints for a process are %v", hints)
-	}
-	if _, hints := checkCode(`return p.Step("pay", func(context.Context, string) error { ` + choice + "})"); len(hints) != 0 {
-		t.Errorf("the hints for a step are %v", hints)
-	}
-}
-
 func TestProcessWithReply(t *testing.T) {
 	code := processHead + `func run(p *cajun.Process[*order], r *Task) (*Reply, error) { p.Sleep("a", 1); p.Sleep("a", 1); return nil, nil }`
 	if found, _ := checkProcesses(&project{code: []goFile{{"order.go", code}}}); len(found) != 1 {
 		t.Errorf("found %q", found)
-	}
-}
-
-func TestTurnInStep(t *testing.T) {
-	const step = `return p.Step("ask", func(ctx context.Context, key string) error { _ = key` + "\n"
-	for code, want := range map[string]int{
-		step + `return p.Turn("token", f.add) })`:                                                 1,
-		step + `for i := range 9 { cajun.Turn(p, fmt.Sprint("token ", i), f.add) } })`:            1,
-		step + `f.log(cajun.AttemptFrom(ctx)); return p.Turn("token", f.add) })`:                  1,
-		step + `return p.Turn(fmt.Sprint("token ", cajun.AttemptFrom(ctx).Number), f.add) })`:     0,
-		step + `return p.Step("inner", f.add) })`:                                                 0,
-		`cajun.First(p, "a", func(p *cajun.Process[*order]) error { return p.Turn("b", f.add) })`: 0,
-	} {
-		found, hints := checkCode(code)
-		if len(found) > 0 || len(hints) != want || (want == 1 && !strings.HasPrefix(hints[0].Where, "order.go:2:")) {
-			t.Errorf("%s: found %q and %q", code, found, hints)
-		}
 	}
 }

@@ -19,9 +19,9 @@ func newRewind(g *globals) *cobra.Command {
 	return consent.Require(&cobra.Command{
 		Use:   "rewind KIND/KEY METHOD|ID STEP",
 		Short: "Drop a workflow's steps from one on, and run it again",
-		Long: `Drop a step of a workflow (process) with a version, and all steps that began after it. The workflow
-continues from there with the deployed code, even if it has stopped or is a dead letter. The command
-first lists the effects that may repeat.
+		Long: `Drop a step of a workflow (process), and all steps that began after it. The workflow continues from
+there with the deployed code, even if it has stopped or is a dead letter. The command first lists
+the effects that may repeat.
 
 No compensation runs for the dropped steps. Reverse the effects of Turns and Awaits yourself, and
 those of Steps that the code will not reach again. Do not reverse a Step that runs again: it has the

@@ -53,7 +53,7 @@ func (sagas) Work(p *work, _ *auditv1.Request) error {
 		return fail(nil)
 	case "long":
 		for i := range 230 {
-			p.IsNew(fmt.Sprint(i))
+			_ = p.Turn(fmt.Sprint(i), func(context.Context, account) error { return nil })
 		}
 	case "results":
 		secret := &auditv1.AccountState{Owner: "Ada", Pin: "1234567890"}

@@ -27,7 +27,7 @@ and results. With METHOD, show that method's first open workflow, or else its la
 The request and the replies of child workflows omit fields with debug_redact. Other results might
 be values of such fields, so they show only their size, unless you have the permission Hidden.
 A workflow that has ended has only the codes of its errors and the sizes of such results. It keeps
-its request and the latest replies only if it has a version.`,
+its request and the latest replies.`,
 		Example:           "  cajun processes show Order/17 Fulfil",
 		Args:              actorAndPart(oneProcess),
 		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),
@@ -113,9 +113,7 @@ func printTimeline(s *session, c clock, reply *adminv1.GetProcessResponse) error
 		}
 	}
 	fact("Workflow", p.GetMethod()+" of "+actorName(p.GetKind(), p.GetKey()))
-	if p.GetVersion() != 0 {
-		fact("Version", fmt.Sprint(p.GetVersion()))
-	}
+	fact("Version", fmt.Sprint(p.GetVersion()))
 	fact("Began", c.age(p.GetStarted())+" ago")
 	fact("Status", c.processStatus(p))
 	if p.GetEnded() != nil && p.GetError() != "" {

@@ -48,18 +48,11 @@ func (v versionCounts) table() *human.Table {
 		if i+1 < len(v) && compareVersions(c, v[i+1]) == 0 {
 			continue
 		}
-		t.Row(c.GetKind(), c.GetMethod(), versionText(c.GetVersion()), fmt.Sprint(total), strings.Join(parts, ", "))
+		t.Row(c.GetKind(), c.GetMethod(), fmt.Sprint(c.GetVersion()), fmt.Sprint(total), strings.Join(parts, ", "))
 		total = 0
 		parts = nil
 	}
 	return t
-}
-
-func versionText(version uint32) string {
-	if version == 0 {
-		return "none"
-	}
-	return fmt.Sprint(version)
 }
 
 func newVersions(g *globals) *cobra.Command {
@@ -143,7 +136,7 @@ their nodes start new workflows. After a rollback, that is an earlier version.
 
 Each node replays the stored steps with that version, without running any. A workflow moves only if
 its steps fit. The others keep their version, and are listed with the difference: the exit code is
-then 1. Workflows without a version never move. It is safe to repeat the command.
+then 1. It is safe to repeat the command.
 
 A replay compares steps, not values. Do not move workflows if the versions compute different
 arguments for the same step. A running step of a moved workflow is cancelled, and runs again with
@@ -227,7 +220,7 @@ func printMoved(s *session, kind string, all *adminv1.MoveProcessesResponse) err
 
 	t := human.NewTable("ACTOR", "ID", "VERSION", "REASON").WithReasons()
 	for _, p := range all.GetUnmoved() {
-		t.Row(actorName(kind, p.GetKey()), fmt.Sprint(p.GetNumber()), versionText(p.GetVersion()), p.GetReason())
+		t.Row(actorName(kind, p.GetKey()), fmt.Sprint(p.GetNumber()), fmt.Sprint(p.GetVersion()), p.GetReason())
 	}
 	for _, a := range all.GetSkipped() {
 		t.Row(actorName(kind, a.GetKey()), "", "", a.GetError())

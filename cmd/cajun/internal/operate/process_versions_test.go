@@ -24,7 +24,7 @@ func TestVersionsMoveAndRewind(t *testing.T) {
 	code := func(p *work, _ *auditv1.Request) error {
 		p.Sleep("first hour", time.Hour)
 		name := "charge"
-		if p.Version() == 2 {
+		if p.Version() == 1 {
 			name = "bill"
 		}
 		_, err := actors.Step(p, name, func(context.Context, string) (int, error) { return 4200, nil })
@@ -39,7 +39,7 @@ func TestVersionsMoveAndRewind(t *testing.T) {
 
 	address := testserver.FreeAddress(t)
 	c := queueCluster{t: t, Cluster: cajuntest.Start(t, 0)}
-	first := c.Add(host(1))
+	first := c.Add(host(0))
 	c.Add(console.With(address, console.WithAuthorize(func(r *http.Request) (console.Operator, error) {
 		token := r.Header.Get("Authorization")
 		return console.Operator{Name: "olga", Data: strings.Contains(token, "data"), Changes: strings.Contains(token, "changes")}, nil
@@ -48,11 +48,12 @@ func TestVersionsMoveAndRewind(t *testing.T) {
 	t.Setenv("CAJUN_TOKEN", "data,changes")
 	for _, key := range []string{"late", "early"} {
 		c.Advance(2 * time.Hour)
-		if err := fulfil(1).Send(t.Context(), actors.NewPid(c.Client(), orders, key), &auditv1.Request{Set: &auditv1.AccountState{Owner: "Ada"}}); err != nil {
+		if err := fulfil(0).Send(t.Context(), actors.NewPid(c.Client(), orders, key), &auditv1.Request{Set: &auditv1.AccountState{Owner: "Ada"}}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	c.Advance(time.Minute)
+	c.want(0, "processes move Order Fulfil --yes", "0 workflows moved, and 2 had")
 	deploy := func(old int, version uint32) int {
 		next := c.Add(host(version))
 		if err := c.Node(old).Drain(t.Context()); err != nil {
@@ -60,14 +61,15 @@ func TestVersionsMoveAndRewind(t *testing.T) {
 		}
 		return next
 	}
-	second := deploy(first, 2)
+	second := deploy(first, 1)
 
-	c.want(0, "processes Order", `Order/late Fulfil v1 \d+`, `WORKFLOW VERSION OPEN STATUS\nFulfil 1 2 2 waiting`)
+	c.want(0, "processes versions", `shop.v1.Order Fulfil 0 2 2 waiting`)
 	c.want(1, "processes move Order Fulfil", "add --yes")
 	c.want(4, "processes move Order Fulfil --yes --token data", "Changes")
-	c.want(1, "processes move Order Fulfil --yes", "1 workflow moved, and 0 had", `Order/late \d+ 1 .*"charge".*"bill"`, "1 workflow did not move")
+	c.want(1, "processes move Order Fulfil --yes", "1 workflow moved, and 0 had", `Order/late \d+ 0 .*"charge".*"bill"`, "1 workflow did not move")
 	c.want(0, "processes move Order/early Fulfil --yes", "0 workflows moved, and 1 had")
-	c.want(0, "processes versions --token none", `shop.v1.Order Fulfil 1 1 1 waiting\nshop.v1.Order Fulfil 2 1 1 `)
+	c.want(0, "processes versions --token none", `shop.v1.Order Fulfil 0 1 1 waiting\nshop.v1.Order Fulfil 1 1 1 `)
+	c.want(0, "processes Order", `Order/early Fulfil v1 \d+`, `Order/late Fulfil \d+`, `WORKFLOW VERSION OPEN STATUS\nFulfil 0 1 1 waiting\nFulfil 1 1 `)
 
 	c.want(1, "processes rewind Order/late Fulfil charge", "charge its effect may repeat", "note its changes and calls repeat", "add --yes")
 	c.want(4, "processes rewind Order/late Fulfil charge --yes --token changes", "Data")
@@ -76,19 +78,19 @@ func TestVersionsMoveAndRewind(t *testing.T) {
 	c.want(0, "events", `olga .*asks to rewind process`, `olga .*asks to move processes`)
 
 	c.Advance(2 * time.Hour)
-	deploy(second, 1)
-	c.want(0, "processes Order --status stopped", `Order/early Fulfil v2 .*stopped: .*versions 0 to 1`, "!late")
+	deploy(second, 0)
+	c.want(0, "processes Order --status stopped", `Order/early Fulfil v1 .*stopped: .*versions 0 to 0`, "!late")
 	c.want(0, "processes Order --status stopped --token none", `stopped: \(hidden\)`)
 	c.want(0, "processes cancel Order/early Fulfil --yes")
 	c.Advance(100 * time.Hour)
-	c.want(0, "processes show Order/late Fulfil", "Version: 1", "Status: ended", `Request: {"set":{"owner":"Ada"}}`, `charge step .*result: \(4 bytes, not shown\)`, "!4200")
+	c.want(0, "processes show Order/late Fulfil", "Version: 0", "Status: ended", `Request: {"set":{"owner":"Ada"}}`, `charge step .*result: \(4 bytes, not shown\)`, "!4200")
 	c.want(4, "processes show Order/late Fulfil --token changes", "!Ada")
 }
 
 // A stop counts no failure, and yet needs an operator.
 func TestStoppedWorkflowIsReported(t *testing.T) {
 	orders := &actors.Kind{Name: "shop.v1.Order", Delivery: guarantee.ExactlyOnce, Shards: 2}
-	fulfil := actors.NewOneWay[*auditv1.Request](orders, "Fulfil", actors.MethodOptions{Version: 1})
+	fulfil := actors.NewOneWay[*auditv1.Request](orders, "Fulfil", actors.MethodOptions{})
 	host := func(step string) actors.Option {
 		spawn := func(*actors.Self, *auditv1.AccountState) (account, error) { return account{}, nil }
 		return actors.HostWithState(orders, spawn, actors.HandleProcess(fulfil, func(p *work, _ *auditv1.Request) error {

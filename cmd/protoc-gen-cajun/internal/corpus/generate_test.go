@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"go/format"
-	"io"
 	"slices"
 	"strings"
 
@@ -49,7 +48,7 @@ func actors(req *pluginpb.CodeGeneratorRequest, suffix string) (map[string]strin
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", errIllegal, err)
 	}
-	if err := plugin.Generate(gen, plugin.Parameters{PackageSuffix: suffix}, io.Discard); err != nil {
+	if err := plugin.Generate(gen, plugin.Parameters{PackageSuffix: suffix}); err != nil {
 		return nil, err
 	}
 	return contents(gen)

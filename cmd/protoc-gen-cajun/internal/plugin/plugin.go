@@ -20,9 +20,8 @@ import (
 const DefaultPackageSuffix = "cajun"
 
 // Run reads the request of a compiler from in and writes the response to out. It returns an error
-// if the request is invalid. Errors in the proto files are part of the response. The protocol has no
-// place for warnings, so they go to their own writer.
-func Run(in io.Reader, out, warnings io.Writer) error {
+// if the request is invalid. Errors in the proto files are part of the response.
+func Run(in io.Reader, out io.Writer) error {
 	encoded, err := io.ReadAll(in)
 	if err != nil {
 		return fmt.Errorf("cannot read the request: %w", err)
@@ -37,7 +36,7 @@ func Run(in io.Reader, out, warnings io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := Generate(gen, parameters, warnings); err != nil {
+	if err := Generate(gen, parameters); err != nil {
 		// buf and protoc print a prefix before the error, but editors look for positions at the
 		// beginning of lines.
 		gen.Error(fmt.Errorf("\n%w", err))
@@ -68,9 +67,8 @@ func (p *Parameters) Set(name, value string) error {
 
 // Generate adds one Go file to gen for each proto file that declares actors. An empty PackageSuffix
 // puts the actors into the package of the messages. If proto files are invalid, Generate returns
-// all problems, one per line with file, line and column, and generates nothing. Otherwise it writes
-// the warnings, in the same format.
-func Generate(gen *protogen.Plugin, parameters Parameters, warnings io.Writer) error {
+// all problems, one per line with file, line and column, and generates nothing.
+func Generate(gen *protogen.Plugin, parameters Parameters) error {
 	gen.SupportedFeatures = uint64(pluginpb.CodeGeneratorResponse_FEATURE_PROTO3_OPTIONAL |
 		pluginpb.CodeGeneratorResponse_FEATURE_SUPPORTS_EDITIONS)
 	gen.SupportedEditionsMinimum = descriptorpb.Edition_EDITION_PROTO2
@@ -81,10 +79,6 @@ func Generate(gen *protogen.Plugin, parameters Parameters, warnings io.Writer) e
 		return err
 	}
 	for _, file := range files {
-		for _, warning := range file.Warnings {
-			fmt.Fprintln(warnings, warning)
-		}
-
 		source, err := render.File(file)
 		if err != nil {
 			return fmt.Errorf("%s: cannot write its Go code: %w", file.Source, err)

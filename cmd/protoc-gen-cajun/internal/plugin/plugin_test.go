@@ -7,7 +7,6 @@ import (
 	"go/format"
 	"go/parser"
 	"go/token"
-	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -60,7 +59,7 @@ func runWith(t *testing.T, set *descriptorpb.FileDescriptorSet, suffix, paramete
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := Generate(gen, Parameters{PackageSuffix: suffix}, io.Discard); err != nil {
+	if err := Generate(gen, Parameters{PackageSuffix: suffix}); err != nil {
 		gen.Error(err)
 	}
 	return gen.Response()

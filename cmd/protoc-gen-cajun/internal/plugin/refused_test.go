@@ -2,7 +2,6 @@ package plugin
 
 import (
 	"bytes"
-	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -238,7 +237,7 @@ func asCompiled(t *testing.T, req *pluginpb.CodeGeneratorRequest) string {
 		t.Fatal(err)
 	}
 	var answer bytes.Buffer
-	if err := Run(bytes.NewReader(encoded), &answer, io.Discard); err != nil {
+	if err := Run(bytes.NewReader(encoded), &answer); err != nil {
 		t.Fatal(err)
 	}
 	resp := new(pluginpb.CodeGeneratorResponse)

@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
-// Problem is an error or a warning about a proto file.
+// Problem is an error in a proto file.
 type Problem struct {
 	// File is the path of the proto file.
 	File string

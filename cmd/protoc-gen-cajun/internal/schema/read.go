@@ -56,9 +56,7 @@ func readFile(protos *protoFiles, file *protogen.File, found *Problems) *File {
 	}
 	for _, service := range file.Services {
 		if actorOptions(service) != nil {
-			actor := readActor(protos, service, found)
-			f.Actors = append(f.Actors, actor)
-			f.Warnings = append(f.Warnings, warnOfMissingVersions(service, actor)...)
+			f.Actors = append(f.Actors, readActor(protos, service, found))
 			continue
 		}
 		for _, method := range service.Methods {

@@ -847,15 +847,13 @@ const file_library_v1_library_proto_rawDesc = "" +
 	"\x05Leave\x12\x18.library.v1.LeaveRequest\x1a\x19.library.v1.LeaveResponse\x12G\n" +
 	"\x06Notify\x12\x19.library.v1.NotifyRequest\x1a\x16.google.protobuf.Empty\"\n" +
 	"\xb2\xfd\x1b\x06\x18\x01\"\x02\x18\x02\x1a#\xda\xfd\x1b\x1f\n" +
-	"\x16library.v1.ReaderStateJ\x05\b\x80\xe7\x84\x0f2\xb1\x01\n" +
-	"\bPurchase\x12A\n" +
-	"\x03Buy\x12\x16.library.v1.BuyRequest\x1a\x16.google.protobuf.Empty\"\n" +
-	"\xb2\xfd\x1b\x068\x01X\x01`\x01\x12B\n" +
+	"\x16library.v1.ReaderStateJ\x05\b\x80\xe7\x84\x0f2\xad\x01\n" +
+	"\bPurchase\x12=\n" +
+	"\x03Buy\x12\x16.library.v1.BuyRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x12B\n" +
 	"\aApprove\x12\x1a.library.v1.ApproveRequest\x1a\x1b.library.v1.ApproveResponse\x1a\x1e\xda\xfd\x1b\x1a\n" +
-	"\x18library.v1.PurchaseState2P\n" +
-	"\x06Dealer\x12>\n" +
-	"\x05Quote\x12\x16.library.v1.BuyRequest\x1a\x11.library.v1.Offer\"\n" +
-	"\xb2\xfd\x1b\x068\x01X\x01`\x01\x1a\x06\xaa\xfd\x1b\x02\x10\x03B=Z;github.com/cajun-go/cajun/examples/gen/library/v1;libraryv1b\x06proto3"
+	"\x18library.v1.PurchaseState2L\n" +
+	"\x06Dealer\x12:\n" +
+	"\x05Quote\x12\x16.library.v1.BuyRequest\x1a\x11.library.v1.Offer\"\x06\xb2\xfd\x1b\x028\x01\x1a\x06\xaa\xfd\x1b\x02\x10\x03B=Z;github.com/cajun-go/cajun/examples/gen/library/v1;libraryv1b\x06proto3"
 
 var (
 	file_library_v1_library_proto_rawDescOnce sync.Once

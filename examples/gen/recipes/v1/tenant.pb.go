@@ -292,16 +292,16 @@ const file_recipes_v1_tenant_proto_rawDesc = "" +
 	"\x06Tenant\x126\n" +
 	"\x03Set\x12\x17.recipes.v1.TenantState\x1a\x16.google.protobuf.Empty\x12;\n" +
 	"\x03Get\x12\x16.google.protobuf.Empty\x1a\x17.recipes.v1.TenantState\"\x03\x90\x02\x01\x1a&\xda\xfd\x1b\"\n" +
-	"\x16recipes.v1.TenantState8\x01r\x06tenant2\xbb\x01\n" +
-	"\tDeparture\x12F\n" +
-	"\x03Run\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\"\x0f\xb2\xfd\x1b\v\x12\x03\b\x90\x1c8\x01X\x01`\x01\x12C\n" +
+	"\x16recipes.v1.TenantState8\x01r\x06tenant2\xb7\x01\n" +
+	"\tDeparture\x12B\n" +
+	"\x03Run\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\"\v\xb2\xfd\x1b\a\x12\x03\b\x90\x1c8\x01\x12C\n" +
 	"\bProgress\x12\x16.google.protobuf.Empty\x1a\x1a.recipes.v1.DepartureState\"\x03\x90\x02\x01\x1a!\xda\xfd\x1b\x1d\n" +
-	"\x19recipes.v1.DepartureState8\x012\xf9\x01\n" +
+	"\x19recipes.v1.DepartureState8\x012\xf5\x01\n" +
 	"\aProject\x12-\n" +
 	"\aAddTask\x12\x10.recipes.v1.Task\x1a\x10.recipes.v1.Task\x12<\n" +
-	"\x06Remind\x12\x10.recipes.v1.Task\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\x18\x010\x01\x12@\n" +
-	"\x04Mail\x12\x10.recipes.v1.Task\x1a\x16.google.protobuf.Empty\"\x0e\xb2\xfd\x1b\n" +
-	"0\x018\x01B\x00X\x01`\x01\x1a?\xda\xfd\x1b;\n" +
+	"\x06Remind\x12\x10.recipes.v1.Task\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\x18\x010\x01\x12<\n" +
+	"\x04Mail\x12\x10.recipes.v1.Task\x1a\x16.google.protobuf.Empty\"\n" +
+	"\xb2\xfd\x1b\x060\x018\x01B\x00\x1a?\xda\xfd\x1b;\n" +
 	"\x17recipes.v1.ProjectStateZ\x16recipes.v1.ProjectRows`\x01r\x06tenantB=Z;github.com/cajun-go/cajun/examples/gen/recipes/v1;recipesv1b\x06proto3"
 
 var (

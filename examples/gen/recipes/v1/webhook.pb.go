@@ -129,12 +129,13 @@ const file_recipes_v1_webhook_proto_rawDesc = "" +
 	"\x03url\x18\x01 \x01(\tR\x03url\x12\x1b\n" +
 	"\x06secret\x18\x02 \x01(\fB\x03\x80\x01\x01R\x06secret\"\x1d\n" +
 	"\aWebhook\x12\x12\n" +
-	"\x04body\x18\x01 \x01(\fR\x04body2\xea\x01\n" +
+	"\x04body\x18\x01 \x01(\fR\x04body2\xe6\x01\n" +
 	"\n" +
 	"Subscriber\x127\n" +
 	"\tSetTarget\x12\x12.recipes.v1.Target\x1a\x16.google.protobuf.Empty\x12<\n" +
-	"\tGetTarget\x12\x16.google.protobuf.Empty\x1a\x12.recipes.v1.Target\"\x03\x90\x02\x01\x12J\n" +
-	"\aDeliver\x12\x13.recipes.v1.Webhook\x1a\x16.google.protobuf.Empty\"\x12\xb2\xfd\x1b\x0e\x12\x02\b\x0f8\x01B\x02\b\x01X\x01`\x01\x1a\x19\xda\xfd\x1b\x15\n" +
+	"\tGetTarget\x12\x16.google.protobuf.Empty\x1a\x12.recipes.v1.Target\"\x03\x90\x02\x01\x12F\n" +
+	"\aDeliver\x12\x13.recipes.v1.Webhook\x1a\x16.google.protobuf.Empty\"\x0e\xb2\xfd\x1b\n" +
+	"\x12\x02\b\x0f8\x01B\x02\b\x01\x1a\x19\xda\xfd\x1b\x15\n" +
 	"\x11recipes.v1.Target8\x01B=Z;github.com/cajun-go/cajun/examples/gen/recipes/v1;recipesv1b\x06proto3"
 
 var (

@@ -230,8 +230,8 @@ const (
 	ProcessChange_PROCESS_CHANGE_RETRY ProcessChange = 2
 	// The next wait of a waiting process ends as if its time were over. Only test clusters allow this.
 	ProcessChange_PROCESS_CHANGE_SKIP_WAIT ProcessChange = 3
-	// A process that has stopped before an unknown step runs it now, and all other new steps at places that it has passed.
-	// A process that has stopped before its compensations goes on without those that its code lacks.
+	// A process of v0.6.0 or earlier is converted, although its code does not come to all stored steps. It runs the new steps at places
+	// that it has passed, and goes on without the compensations that its code lacks.
 	ProcessChange_PROCESS_CHANGE_ALLOW_STEPS ProcessChange = 4
 	// The process is cancelled, and ends when its compensations have run.
 	ProcessChange_PROCESS_CHANGE_COMPENSATE ProcessChange = 5
@@ -504,7 +504,7 @@ const (
 	ProcessStep_TYPE_WAIT        ProcessStep_Type = 3
 	ProcessStep_TYPE_SLEEP       ProcessStep_Type = 4
 	ProcessStep_TYPE_FIRST       ProcessStep_Type = 5
-	// The answer of Process.IsNew.
+	// The answer of Process.IsNew in a process of v0.6.0 or earlier.
 	ProcessStep_TYPE_MARK ProcessStep_Type = 6
 	ProcessStep_TYPE_ALL  ProcessStep_Type = 7
 	ProcessStep_TYPE_CALL ProcessStep_Type = 8
@@ -2658,7 +2658,7 @@ type Process struct {
 	Id uint64 `protobuf:"varint,10,opt,name=id,proto3" json:"id,omitempty"`
 	// True if the process waits, and PROCESS_CHANGE_SKIP_WAIT is allowed.
 	CanSkipWait bool `protobuf:"varint,11,opt,name=can_skip_wait,json=canSkipWait,proto3" json:"can_skip_wait,omitempty"`
-	// True if the process has stopped before an unknown step, so that PROCESS_CHANGE_ALLOW_STEPS is possible.
+	// True if the process has stopped in its conversion from v0.6.0 or earlier, so that PROCESS_CHANGE_ALLOW_STEPS is possible.
 	CanAllowSteps bool `protobuf:"varint,20,opt,name=can_allow_steps,json=canAllowSteps,proto3" json:"can_allow_steps,omitempty"`
 	// With STATUS_HELD, what the queue waits for.
 	HeldBy QueueStatus `protobuf:"varint,30,opt,name=held_by,json=heldBy,proto3,enum=cajun.admin.v1.QueueStatus" json:"held_by,omitempty"`
@@ -2674,7 +2674,7 @@ type Process struct {
 	// Who waits for the reply: another process, or a caller.
 	Parent    *RelatedProcess `protobuf:"bytes,36,opt,name=parent,proto3" json:"parent,omitempty"`
 	HasCaller bool            `protobuf:"varint,37,opt,name=has_caller,json=hasCaller,proto3" json:"has_caller,omitempty"`
-	// The version of the process, or 0 if it has none.
+	// The version of the process.
 	Version uint32 `protobuf:"varint,38,opt,name=version,proto3" json:"version,omitempty"`
 	// The version with which the actor's node starts new processes of the method. Missing after the end, and if that node lacks the method.
 	HostVersion   *uint32 `protobuf:"varint,39,opt,name=host_version,json=hostVersion,proto3,oneof" json:"host_version,omitempty"`

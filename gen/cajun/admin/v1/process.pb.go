@@ -292,7 +292,7 @@ type GetProcessResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The steps of branches follow their parent, branch by branch.
 	Process *Process `protobuf:"bytes,1,opt,name=process,proto3" json:"process,omitempty"`
-	// Missing after the end of a process without a version.
+	// Can be missing for a process that has ended on v0.6.0 or earlier.
 	Request *ProcessValue `protobuf:"bytes,2,opt,name=request,proto3" json:"request,omitempty"`
 	// Always false.
 	IsPartial     bool `protobuf:"varint,3,opt,name=is_partial,json=isPartial,proto3" json:"is_partial,omitempty"`

@@ -442,16 +442,12 @@ var (
 		},
 	}
 	trip_Book = cajun.NewMethod[*benchv1.BookRequest, *benchv1.TripState](tripKind, "Book", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Process:       true,
-		Version:       1,
-		OldestVersion: 1,
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
 	})
 	trip_Talk = cajun.NewMethod[*benchv1.TalkRequest, *benchv1.TripState](tripKind, "Talk", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Process:       true,
-		Version:       1,
-		OldestVersion: 1,
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
 	})
 	trip_Show = cajun.NewMethod[*benchv1.ShowRequest, *benchv1.TripState](tripKind, "Show", cajun.MethodOptions{NoSideEffects: true})
 )

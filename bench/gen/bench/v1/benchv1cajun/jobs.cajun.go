@@ -185,16 +185,12 @@ var (
 	}
 	jobs_Handle = cajun.NewOneWay[*benchv1.Job](jobsKind, "Handle", cajun.MethodOptions{Queue: &cajun.QueueOptions{}})
 	jobs_Work   = cajun.NewOneWay[*benchv1.Job](jobsKind, "Work", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Version:       1,
-		OldestVersion: 1,
-		Queue:         &cajun.QueueOptions{AtOnce: 256},
+		Delivery: guarantee.ExactlyOnce,
+		Queue:    &cajun.QueueOptions{AtOnce: 256},
 	})
 	jobs_WorkAlone = cajun.NewOneWay[*benchv1.Job](jobsKind, "WorkAlone", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Version:       1,
-		OldestVersion: 1,
-		Queue:         &cajun.QueueOptions{},
+		Delivery: guarantee.ExactlyOnce,
+		Queue:    &cajun.QueueOptions{},
 	})
 	jobs_Add    = cajun.NewMethod[*benchv1.AddJobsRequest, *emptypb.Empty](jobsKind, "Add", cajun.MethodOptions{})
 	jobs_Unload = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](jobsKind, "Unload", cajun.MethodOptions{NoSideEffects: true})

@@ -95,7 +95,7 @@ export const StepNow = ({ of: s }) => html`${s.isCompensation && html`<${Badge} 
 const columns = [
   { title: "Actor", cell: p => html`<${ActorName} kind=${p.kind} actorKey=${p.key} short />` },
   { title: "Workflow", cell: p => html`<${ProcessName} of=${p} />` },
-  { title: "Version", num: true, cell: p => p.version ?? "–" },
+  { title: "Version", num: true, cell: p => String(p.version ?? 0) },
   { title: "Started", by: p => p.started, cell: p => html`<${Ago} stored time=${p.started} />` },
   { title: "Steps", style: "cut", cell: p => p.steps?.map(s => s.name ?? "(hidden)").join(", ") },
   { title: "Status", style: "breaks", cell: p => html`<${ProcessNow} of=${p} />` },
@@ -129,7 +129,7 @@ function Counts({ kind }) {
   const filtered = status => link(["processes"], { kind, status: /QUEUED|HELD/.test(status) ? "QUEUED,HELD" : status })
   const columns = [
     { title: "Workflow", cell: r => html`<b>${r.method}</b>` },
-    { title: "Version", num: true, cell: r => r.version || "–" },
+    { title: "Version", num: true, cell: r => String(r.version) },
     ...Object.entries(statuses)
       .filter(([status]) => !/ENDED|CANCELLED/.test(status))
       .map(([status, [, text]]) => ({

@@ -54,7 +54,7 @@ function Details({ reply: { process: p, request }, pages }) {
   return html`<dl class="facts">
       <${Fact} name="Started"><${Ago} stored time=${p.started} /><//>
       <${Fact} name="Status"><${ProcessNow} of=${p} /><//>
-      ${p.version && html`<${Fact} name="Version">${p.version}<//>`}
+      <${Fact} name="Version">${String(p.version ?? 0)}<//>
       ${p.continuations && html`<${Fact} name="Continued as new">${plural(p.continuations, "time")}<//>`}
       ${parent && html`<${Fact} name="Parent"><a href=${timelineLink(parent)}>${split(parent.kind)[1]} / ${keyText(parent.key)}</a>, step ${parent.step}<//>`}
       ${p.hasCaller && html`<${Fact} name="Reply">for a caller<//>`}

@@ -286,11 +286,9 @@ var (
 		Comments:   map[string]string{"assistant.v1.Researcher": "Researcher works on one topic of a question."},
 	}
 	researcher_Research = cajun.NewMethod[*assistantv1.Topic, *assistantv1.Text](researcherKind, "Research", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Retry:         guarantee.RetryPolicy{MaxAttempts: 6},
-		Process:       true,
-		Version:       1,
-		OldestVersion: 1,
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxAttempts: 6},
+		Process:  true,
 	})
 )
 

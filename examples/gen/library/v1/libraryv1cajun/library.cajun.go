@@ -425,11 +425,7 @@ var (
 			"library.v1.Purchase.Buy":     "Buy is the process of the purchase.",
 		},
 	}
-	purchase_Buy = cajun.NewOneWay[*libraryv1.BuyRequest](purchaseKind, "Buy", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Version:       1,
-		OldestVersion: 1,
-	})
+	purchase_Buy     = cajun.NewOneWay[*libraryv1.BuyRequest](purchaseKind, "Buy", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 	purchase_Approve = cajun.NewMethod[*libraryv1.ApproveRequest, *libraryv1.ApproveResponse](purchaseKind, "Approve", cajun.MethodOptions{})
 )
 
@@ -531,10 +527,8 @@ var (
 		},
 	}
 	dealer_Quote = cajun.NewMethod[*libraryv1.BuyRequest, *libraryv1.Offer](dealerKind, "Quote", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Process:       true,
-		Version:       1,
-		OldestVersion: 1,
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
 	})
 )
 

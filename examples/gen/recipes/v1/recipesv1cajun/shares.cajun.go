@@ -123,11 +123,9 @@ var (
 		Comments:   map[string]string{"recipes.v1.Share": "Share has the jobs of the tenant with its key."},
 	}
 	share_Run = cajun.NewMethod[*recipesv1.Job, *recipesv1.JobResult](shareKind, "Run", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Process:       true,
-		Version:       1,
-		OldestVersion: 1,
-		Queue:         &cajun.QueueOptions{AtOnce: 4},
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
+		Queue:    &cajun.QueueOptions{AtOnce: 4},
 	})
 	share_SetPlan = cajun.NewMethod[*recipesv1.Plan, *emptypb.Empty](shareKind, "SetPlan", cajun.MethodOptions{})
 )
@@ -226,12 +224,10 @@ var (
 		Comments:   map[string]string{"recipes.v1.Pool": "Pool has the limit that all tenants share."},
 	}
 	pool_Work = cajun.NewMethod[*recipesv1.Job, *recipesv1.JobResult](poolKind, "Work", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Retry:         guarantee.RetryPolicy{MaxAttempts: 5},
-		Process:       true,
-		Version:       1,
-		OldestVersion: 1,
-		Queue:         &cajun.QueueOptions{AtOnce: 4},
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxAttempts: 5},
+		Process:  true,
+		Queue:    &cajun.QueueOptions{AtOnce: 4},
 	})
 )
 

@@ -249,10 +249,8 @@ var (
 		Comments:   map[string]string{"recipes.v1.Departure": "Departure exports and deletes the tenant with its key. It has no home, so that it does not delete itself."},
 	}
 	departure_Run = cajun.NewOneWay[*emptypb.Empty](departureKind, "Run", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Timeout:       time.Hour,
-		Version:       1,
-		OldestVersion: 1,
+		Delivery: guarantee.ExactlyOnce,
+		Timeout:  time.Hour,
 	})
 	departure_Progress = cajun.NewMethod[*emptypb.Empty, *recipesv1.DepartureState](departureKind, "Progress", cajun.MethodOptions{NoSideEffects: true})
 )
@@ -419,10 +417,8 @@ var (
 	project_AddTask = cajun.NewMethod[*recipesv1.Task, *recipesv1.Task](projectKind, "AddTask", cajun.MethodOptions{})
 	project_Remind  = cajun.NewOneWay[*recipesv1.Task](projectKind, "Remind", cajun.MethodOptions{})
 	project_Mail    = cajun.NewOneWay[*recipesv1.Task](projectKind, "Mail", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Version:       1,
-		OldestVersion: 1,
-		Queue:         &cajun.QueueOptions{},
+		Delivery: guarantee.ExactlyOnce,
+		Queue:    &cajun.QueueOptions{},
 	})
 )
 

@@ -157,11 +157,9 @@ var (
 	subscriber_SetTarget = cajun.NewMethod[*recipesv1.Target, *emptypb.Empty](subscriberKind, "SetTarget", cajun.MethodOptions{})
 	subscriber_GetTarget = cajun.NewMethod[*emptypb.Empty, *recipesv1.Target](subscriberKind, "GetTarget", cajun.MethodOptions{NoSideEffects: true})
 	subscriber_Deliver   = cajun.NewOneWay[*recipesv1.Webhook](subscriberKind, "Deliver", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Timeout:       15 * time.Second,
-		Version:       1,
-		OldestVersion: 1,
-		Queue:         &cajun.QueueOptions{StrictOrder: true},
+		Delivery: guarantee.ExactlyOnce,
+		Timeout:  15 * time.Second,
+		Queue:    &cajun.QueueOptions{StrictOrder: true},
 	})
 )
 

@@ -299,10 +299,8 @@ var (
 	}
 	sales_Add    = cajun.NewOneWay[*shopv1.AddRequest](salesKind, "Add", cajun.MethodOptions{})
 	sales_Report = cajun.NewOneWay[*shopv1.ReportRequest](salesKind, "Report", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Retry:         guarantee.RetryPolicy{MaxBackoff: time.Second},
-		Version:       1,
-		OldestVersion: 1,
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
 	})
 )
 
@@ -406,10 +404,8 @@ var (
 		},
 	}
 	endpoint_Deliver = cajun.NewOneWay[*shopv1.Webhook](endpointKind, "Deliver", cajun.MethodOptions{
-		Delivery:      guarantee.ExactlyOnce,
-		Retry:         guarantee.RetryPolicy{MaxBackoff: time.Second},
-		Version:       1,
-		OldestVersion: 1,
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
 		Queue: &cajun.QueueOptions{
 			StrictOrder: true,
 			Rate:        5,
