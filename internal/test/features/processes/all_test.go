@@ -59,7 +59,7 @@ func TestAllWithLimit(t *testing.T) {
 	})
 }
 
-// TestSlowBranch has code between two steps that takes longer than that of a goroutine may.
+// TestSlowBranch has slow code between two steps, while another branch only waits.
 func TestSlowBranch(t *testing.T) {
 	for name, run := range map[string]func(*process, ...func(*process) error) error{
 		"All": func(p *process, all ...func(*process) error) error { return cajun.All(p, "all", 0, all...) },
@@ -86,16 +86,16 @@ func TestSlowBranch(t *testing.T) {
 	}
 }
 
-// TestNewStepInBranchOfAll adds a step in the past of one branch, and one at the end of another.
+// TestNewStepInBranchOfAll adds a step in the past of one branch, and in the future of another. Only a new version lets the process go on.
 func TestNewStepInBranchOfAll(t *testing.T) {
-	for _, asks := range []bool{false, true} {
-		t.Run(fmt.Sprint(asks), func(t *testing.T) {
+	for version := range uint32(2) {
+		t.Run(fmt.Sprint(version), func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
 				var isNew atomic.Bool
-				c, pid := startOne(t, func(p *process) error {
+				c, pid, deploy := startDeploying(t, func(p *process) error {
 					return cajun.All(p, "all", 1, each(2, func(p *process, i int) (err error) {
-						if isNew.Load() && (!asks || p.IsNew("fee")) {
+						if isNew.Load() && p.Version() == int(version) {
 							err = d.step(p, fmt.Sprint("fee ", i), 0)
 						}
 						err = errors.Join(err, d.step(p, fmt.Sprint("charge ", i), 0))
@@ -105,15 +105,32 @@ func TestNewStepInBranchOfAll(t *testing.T) {
 				}, mode)
 				d.want(t, 5*time.Second, "charge 0")
 				isNew.Store(true)
-				crash(c)
-				if asks {
-					d.want(t, 2*time.Minute, "charge 0, fee 1, charge 1")
-				} else if d.want(t, 2*time.Minute, "charge 0"); !strings.Contains(failure(t, c, pid), `unknown step "fee 0"`) {
-					t.Errorf("the reason is %q", failure(t, c, pid))
+				deploy(version)
+				if version == 0 {
+					d.want(t, 2*time.Minute, "charge 0")
+					wantStop(t, c, `comes to the Step "fee 0" in branch 0 of "all"`)
+					return
 				}
+				begin(t, pid, 2)
+				d.want(t, 3*time.Minute, "charge 0, charge 1, fee 0, charge 0, fee 1, charge 1")
 			})
 		})
 	}
+}
+
+// TestBranchWithProcessFromOutside ignores the parameters of its branches. Its step and its compensation still belong to the branch.
+func TestBranchWithProcessFromOutside(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		d := new(diary)
+		c, pid := startOne(t, func(p *process) error {
+			_, err := cajun.First(p, "outer", func(*process) error {
+				return cajun.All(p, "inner", 0, func(*process) error { return d.book(p, "hotel", time.Minute) })
+			}, func(*process) error { p.Sleep("limit", time.Second); return nil })
+			return errors.Join(err, d.step(p, "end", 0))
+		}, mode)
+		d.want(t, 2*time.Minute, "undo hotel, end")
+		wantNoProcess(t, c, pid)
+	})
 }
 
 // TestResendAfterAll lets the branches go on that a failure has cancelled.
@@ -144,16 +161,8 @@ func TestResendAfterAll(t *testing.T) {
 
 func TestMistakesWithAll(t *testing.T) {
 	for want, code := range map[string]func(*process) error{
-		"the Process from outside": func(p *process) error {
-			return cajun.All(p, "outer", 0, func(p *process) error {
-				return cajun.All(p, "inner", 0, func(*process) error { return newServices().note(p, "a") })
-			})
-		},
-		"Compensate is called inside": func(p *process) error {
+		"Compensate is called in a goroutine of the program, or inside of a step": func(p *process) error {
 			return p.Step("a", func(context.Context, string) error { p.Compensate(stopped); return nil })
-		},
-		"Compensate is called in a branch": func(p *process) error {
-			return cajun.All(p, "all", 0, func(*process) error { p.Compensate(stopped); return nil })
 		},
 		"the limit of the step":   func(p *process) error { return cajun.All(p, "all", -1) },
 		"the options of the step": func(p *process) error { return newServices().note(p.With(cajun.StepOptions{Timeout: -1}), "a") },

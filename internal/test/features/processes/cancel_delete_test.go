@@ -23,7 +23,6 @@ func TestDeleteBeforeOwnCompensation(t *testing.T) {
 		"cancelled": closes,
 		"failed":    closes,
 		"in All":    func(p *process) error { return cajun.All(p, "all", 0, closes) },
-		"deferred":  func(p *process) error { defer deleteOrder(p); p.Sleep("work", day); return nil },
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
@@ -63,19 +62,6 @@ func TestDeleteInCompensationOfBranch(t *testing.T) {
 	})
 }
 
-func TestDeleteBeforeDeferredStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		d := new(diary)
-		_, pid := startOne(t, func(p *process) error {
-			defer d.step(p, "release", time.Second)
-			defer deleteOrder(p)
-			return d.step(p, "work", time.Minute)
-		})
-		cancelOrder(t, pid)
-		d.want(t, time.Minute, "release")
-	})
-}
-
 func TestDeleteBesideFailedProcess(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		d := new(diary)
@@ -95,15 +81,17 @@ func TestDeleteAfterErrorOfBranch(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				c := startAgents(t, func(p *process, _ int64) (int64, error) {
-					go cajun.All(p, "beside", 0, func(p *process) error { // its last compensation begins after the end of the method
-						p.Compensate(func(p *process) error { return d.step(p, "b", time.Second) })
-						p.Compensate(func(p *process) error { return d.step(p, "a", 20*time.Second) })
-						return errBusy
-					})
 					return 0, surroundings()[in](p, func(p *process) error {
 						p.Compensate(deleteOrder)
-						p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
-						return errBusy
+						return cajun.All(p, "inner", 0, func(p *process) error {
+							p.Compensate(func(p *process) error { return d.step(p, "undo", 10*time.Second) })
+							p.Sleep("moment", time.Second)
+							return errBusy
+						}, func(p *process) error {
+							p.Compensate(func(p *process) error { return d.step(p, "b", time.Second) })
+							p.Compensate(func(p *process) error { return d.step(p, "a", 20*time.Second) })
+							return stopped(p)
+						})
 					})
 				}, func(p *process, _ int64) (int64, error) {
 					p.Compensate(func(p *process) error { return d.step(p, "other", time.Minute) })

@@ -71,23 +71,6 @@ func TestResendAfterNestedCompensation(t *testing.T) {
 	}
 }
 
-func TestResendAfterDeferredStep(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d := new(diary)
-		s := newServices()
-		c, _ := startOne(t, func(p *process) error {
-			return cajun.All(p, "all", 0, func(p *process) error {
-				_ = d.step(p, "lock", 0)
-				defer d.step(p, "unlock", 0)
-				return d.step(p, "work", time.Minute)
-			}, declinedOnce(s, d))
-		}, mode)
-		d.want(t, time.Minute, "lock, unlock")
-		resendAll(t, c)
-		d.want(t, 3*time.Minute, "lock, unlock")
-	})
-}
-
 func TestCancelOfDeadLetter(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
@@ -188,21 +171,23 @@ func TestCompensationBeforeDeafSibling(t *testing.T) {
 	})
 }
 
-func TestLeftBehindAwait(t *testing.T) {
+// TestChildIsCancelledBeforeCompensation has a parent that fails while another branch awaits a child.
+func TestChildIsCancelledBeforeCompensation(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
 		c := startAgents(t, func(p *process, n int64) (int64, error) {
-			go func() { _, _ = cajun.Await(p, "child", agent(p, "child").Research, number(n)) }()
-			p.Compensate(func(p *process) error { p.Sleep("undo", time.Minute); return nil })
-			p.Sleep("work", 10*time.Second)
-			return 0, errBusy
-		}, func(p *process, n int64) (int64, error) {
-			_ = d.step(p, "child", 0)
+			d.undo(p, "undo parent")
+			return 0, cajun.All(p, "all", 0, func(p *process) error { _, err := ask(p, n); return err },
+				func(p *process) error { p.Sleep("work", 10*time.Second); return errBusy })
+		}, func(p *process, _ int64) (int64, error) {
+			err := d.book(p, "child", 0)
 			p.Sleep("long", day)
-			return 0, nil
+			return 0, err
 		}, mode)
-		t.Log(later(t.Context(), agent(c.Client(), "a").Plan, 1)())
-		d.want(t, time.Minute, "child")
+		if got := later(t.Context(), agent(c.Client(), "a").Plan, 1)(); !strings.Contains(got, errBusy.Error()) {
+			t.Errorf("the caller gets %s", got)
+		}
+		d.want(t, time.Minute, "child, undo child, undo parent")
 	})
 }
 

@@ -10,7 +10,6 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
@@ -142,13 +141,6 @@ func TestCompensations(t *testing.T) {
 				return err
 			}
 		},
-		"in a goroutine": func(d *diary) func(*process) error {
-			return func(p *process) error {
-				var g errgroup.Group
-				g.Go(func() error { return d.trip(p) })
-				return g.Wait()
-			}
-		},
 	}
 	for way, w := range cancellations() {
 		for depth, code := range depths {
@@ -189,8 +181,9 @@ func TestCancelledWhileIdle(t *testing.T) {
 					s := newServices()
 					c, pid := startOne(t, func(p *process) error {
 						return w.run(p, func(p *process) error {
-							defer d.step(p, "unlock", time.Second)
-							return errors.Join(d.book(p, "flight", 0), idle(s, p), d.step(p, "never", 0))
+							err := d.book(p, "flight", 0)
+							p.Compensate(func(p *process) error { return d.step(p, "unlock", time.Second) })
+							return errors.Join(err, idle(s, p), d.step(p, "never", 0))
 						})
 					}, mode)
 					d.want(t, 5*time.Second, "flight")
@@ -211,7 +204,7 @@ func TestCancelledWhileIdle(t *testing.T) {
 	}
 }
 
-// TestCompensationAfterDeafStep has a step that ignores its context. Its result reaches the code.
+// TestCompensationAfterDeafStep has a step that ignores its context. The compensation waits for it, but the code gets no result.
 func TestCompensationAfterDeafStep(t *testing.T) {
 	for way, w := range cancellations() {
 		t.Run(way, func(t *testing.T) {
@@ -219,7 +212,7 @@ func TestCompensationAfterDeafStep(t *testing.T) {
 				d := new(diary)
 				c, pid := startOne(t, func(p *process) error {
 					return w.run(p, func(p *process) (err error) {
-						var receipt string
+						receipt := "without a receipt"
 						p.Compensate(func(*process) error { return d.step(p, "void "+receipt, 0) }) // with the Process from outside
 						receipt, err = cajun.Step(p, "charge", func(_ context.Context, key string) (string, error) {
 							time.Sleep(time.Minute)
@@ -231,7 +224,7 @@ func TestCompensationAfterDeafStep(t *testing.T) {
 				}, mode)
 				time.Sleep(5 * time.Second)
 				w.cancel(t, c, pid)
-				d.want(t, time.Minute, "charge, void r1")
+				d.want(t, time.Minute, "charge, void without a receipt")
 			})
 		})
 	}
@@ -481,12 +474,11 @@ func (p jobPid) Run(ctx context.Context, r *wrapperspb.StringValue) error {
 	return p.run.Send(ctx, p.Pid, r)
 }
 
-// TestDeferredStepsOfWaitingLosers has deferred steps that need a second run, and set a variable.
-func TestDeferredStepsOfWaitingLosers(t *testing.T) {
+// TestCompensationsOfWaitingLosers has compensations that need a second run, and set a variable.
+func TestCompensationsOfWaitingLosers(t *testing.T) {
 	for name, around := range map[string]func(*process, func(*process) error) error{
 		"plain": func(p *process, f func(*process) error) error { return f(p) },
 		"All":   func(p *process, f func(*process) error) error { return cajun.All(p, "all", 0, f) },
-		"IsNew": func(p *process, f func(*process) error) error { p.IsNew("new"); return f(p) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
@@ -496,7 +488,10 @@ func TestDeferredStepsOfWaitingLosers(t *testing.T) {
 					isReleased := false
 					_, err := cajun.First(p, "first", func(p *process) error { return d.step(p, "work", 100*time.Millisecond) }, func(p *process) error {
 						return around(p, func(p *process) error {
-							defer func() { isReleased = s.failing(p, "release", 1, time.Second) == nil }()
+							p.Compensate(func(p *process) error {
+								isReleased = s.failing(p, "release", 1, time.Second) == nil
+								return nil
+							})
 							return stopped(p)
 						})
 					})
@@ -509,13 +504,13 @@ func TestDeferredStepsOfWaitingLosers(t *testing.T) {
 	}
 }
 
-// TestResendOfChosenBranch lets a branch go on whose rival has had a compensation. It then fails with a compensation of its own.
+// TestResendOfChosenBranch lets a branch go on whose rival was cancelled. It then fails with a compensation of its own.
 func TestResendOfChosenBranch(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
-			_, err := cajun.First(p, "work", func(p *process) error { return d.book(p, "rival", time.Minute) }, func(p *process) error {
+			_, err := cajun.First(p, "work", func(p *process) error { return d.step(p, "rival", time.Minute) }, func(p *process) error {
 				if err := p.Step("check", func(_ context.Context, key string) error {
 					if s.call("check", key) == 1 {
 						return cajun.Final(errBusy)
@@ -531,7 +526,7 @@ func TestResendOfChosenBranch(t *testing.T) {
 		if err := c.Client().Resend(t.Context(), letter(t, c)); err != nil {
 			t.Fatal(err)
 		}
-		d.want(t, time.Minute, "undo rival, flight, undo flight")
+		d.want(t, 2*time.Minute, "flight, undo flight")
 		wantNoProcess(t, c, pid)
 	})
 }

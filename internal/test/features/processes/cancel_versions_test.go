@@ -4,16 +4,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -36,14 +32,6 @@ func TestRenamedStepOfCompensation(t *testing.T) {
 			p.Compensate(refund)
 			return declined(p)
 		},
-		"beside one of a goroutine": func(p *process, refund func(*process) error) error {
-			var added sync.WaitGroup
-			added.Go(func() { p.Compensate(func(*process) error { return nil }) })
-			added.Wait()
-			p.Compensate(pause)
-			p.Compensate(refund)
-			return declined(p)
-		},
 		"branch of All": func(p *process, refund func(*process) error) error {
 			return cajun.All(p, "all", 0, func(p *process) error {
 				p.Compensate(pause)
@@ -51,23 +39,23 @@ func TestRenamedStepOfCompensation(t *testing.T) {
 				return declined(p)
 			})
 		},
-		"deferred in a loser": func(p *process, refund func(*process) error) error {
+		"loser": func(p *process, refund func(*process) error) error {
 			_, err := cajun.First(p, "first", func(p *process) error {
-				defer pause(p)
-				defer refund(p)
+				p.Compensate(pause)
+				p.Compensate(refund)
 				return p.Step("work", func(ctx context.Context, _ string) error { <-ctx.Done(); return ctx.Err() })
 			}, func(p *process) error { p.Sleep("limit", time.Second); return nil })
 			return err
 		},
 	} {
-		for _, asks := range []bool{false, true} {
-			t.Run(fmt.Sprint(name, " ", asks), func(t *testing.T) {
+		for version := range uint32(2) {
+			t.Run(fmt.Sprint(name, " ", version), func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
 					d := new(diary)
 					var isNew atomic.Bool
-					c, pid := startOne(t, func(p *process) error {
+					c, pid, deploy := startDeploying(t, func(p *process) error {
 						return code(p, func(p *process) error {
-							if isNew.Load() && (!asks || p.IsNew("refund")) {
+							if isNew.Load() && p.Version() == int(version) {
 								return d.step(p, "refund", 0)
 							}
 							return d.step(p, "void", 0)
@@ -75,76 +63,16 @@ func TestRenamedStepOfCompensation(t *testing.T) {
 					}, mode)
 					d.want(t, 5*time.Second, "void")
 					isNew.Store(true)
-					crash(c)
+					deploy(version)
 					d.want(t, 2*time.Minute, "void")
-					if asks {
+					if version == 0 {
+						wantStop(t, c, `stored the Step "void"`, `comes to the Step "refund"`)
+					} else {
 						wantNoProcess(t, c, pid)
-					} else if !strings.Contains(failure(t, c, pid), `unknown step "refund"`) {
-						t.Errorf("the reason is %q", failure(t, c, pid))
 					}
 				})
 			})
 		}
-	}
-}
-
-// TestCompensationsInAnyOrder has no new code. The run after a crash finds two stored compensations, but not at their places.
-func TestCompensationsInAnyOrder(t *testing.T) {
-	items := make(map[string]bool)
-	for i := range 40 {
-		items[fmt.Sprint(i)] = true
-	}
-	for name, code := range map[string]func(p *process, d *diary, undo func(*process, string) error){
-		"a map around Compensate": func(p *process, d *diary, undo func(*process, string) error) {
-			for item := range items {
-				p.Compensate(func(p *process) error { return undo(p, item) })
-			}
-		},
-		"a map in a compensation": func(p *process, d *diary, undo func(*process, string) error) {
-			p.Compensate(func(p *process) (err error) {
-				for item := range items {
-					err = errors.Join(err, undo(p, item))
-				}
-				return err
-			})
-		},
-		"two places": func(p *process, d *diary, undo func(*process, string) error) {
-			for item := range items {
-				if len(item) == 1 {
-					p.Compensate(func(p *process) error { return undo(p, item) })
-				} else {
-					p.Compensate(func(p *process) error { return errors.Join(undo(p, item)) })
-				}
-			}
-		},
-		"goroutines": func(p *process, d *diary, undo func(*process, string) error) {
-			names := slices.Sorted(maps.Keys(items))
-			if d.count() > 0 { // as if the scheduler had another order after the crash
-				slices.Reverse(names)
-			}
-			for _, item := range names {
-				var added sync.WaitGroup
-				added.Go(func() { p.Compensate(func(p *process) error { return undo(p, item) }) })
-				added.Wait()
-			}
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			inBothModes(t, func(t *testing.T, mode cajun.Option) {
-				d := new(diary)
-				c, pid := startOne(t, func(p *process) error {
-					code(p, d, func(p *process, item string) error { return d.step(p, "undo "+item, time.Second) })
-					return p.Step("charge", func(context.Context, string) error { return cajun.Final(errBusy) })
-				}, mode)
-				time.Sleep(2500 * time.Millisecond)
-				crash(c)
-				time.Sleep(time.Minute)
-				wantNoProcess(t, c, pid)
-				if d.count() != len(items) {
-					t.Errorf("%d compensations have run", d.count())
-				}
-			})
-		})
 	}
 }
 
@@ -154,13 +82,13 @@ func (d *diary) count() int {
 	return len(d.names)
 }
 
-// TestRenamedStepsOfTwoBranches lets either branch come first to its unknown step. That is no sign of a loop over a map.
+// TestRenamedStepsOfTwoBranches renames a step in the compensation of each branch, and makes either of them slow.
 func TestRenamedStepsOfTwoBranches(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
 		var isNew atomic.Bool
 		var runs atomic.Int64
-		c, pid := startOne(t, func(p *process) error {
+		c, _ := startOne(t, func(p *process) error {
 			run := int(runs.Add(1))
 			return cajun.All(p, "all", 0, each(2, func(p *process, i int) error {
 				p.Compensate(func(p *process) error {
@@ -177,85 +105,20 @@ func TestRenamedStepsOfTwoBranches(t *testing.T) {
 		isNew.Store(true)
 		crash(c)
 		time.Sleep(2 * time.Minute)
-		if reason := failure(t, c, pid); d.count() != 2 || !strings.Contains(reason, `unknown step "refund `) {
-			t.Errorf("%d steps have run, and the reason is %q", d.count(), reason)
+		if d.count() != 2 {
+			t.Errorf("%d steps have run", d.count())
 		}
+		wantStop(t, c, `comes to the Step "refund `)
 	})
 }
 
-// TestRenamedStepBesideOtherOrder has a branch whose steps come in another order in each run. That allows no step of the other branch.
-func TestRenamedStepBesideOtherOrder(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d := new(diary)
-		others := new(diary)
-		var isNew atomic.Bool
-		var runs atomic.Int64
-		c, pid := startOne(t, func(p *process) error {
-			run := int(runs.Add(1))
-			return cajun.All(p, "all", 0, func(p *process) error {
-				p.Compensate(func(p *process) (err error) {
-					for i := range 20 {
-						err = errors.Join(err, others.step(p, fmt.Sprint("undo ", (20+i-run%20)%20), time.Second))
-					}
-					return err
-				})
-				return cajun.Final(errBusy)
-			}, func(p *process) error {
-				p.Compensate(func(p *process) error {
-					time.Sleep(time.Millisecond)
-					err := d.step(p, map[bool]string{false: "void", true: "refund"}[isNew.Load()], 0)
-					p.Sleep("pause", 30*time.Second)
-					return err
-				})
-				p.Sleep("work", day)
-				return nil
-			})
-		}, mode)
-		d.want(t, 5*time.Second, "void")
-		isNew.Store(true)
-		crash(c)
-		d.want(t, 3*time.Minute, "void")
-		if !strings.Contains(failure(t, c, pid), "unknown step") {
-			t.Errorf("the reason is %q", failure(t, c, pid))
-		}
-	})
-}
-
-// undo adds a compensation. The compiler would give each caller a copy of it.
-//
-//go:noinline
+// undo adds a compensation.
 func (d *diary) undo(p *process, name string) {
 	p.Compensate(func(p *process) error { return d.step(p, name, 0) })
 }
 
-// TestRenamedStepBehindOtherOrder has compensations in another order in each run. That allows no step of another call of
-// the same function.
-func TestRenamedStepBehindOtherOrder(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d := new(diary)
-		others := new(diary)
-		var isNew atomic.Bool
-		var runs atomic.Int64
-		c, pid := startOne(t, func(p *process) error {
-			p.Compensate(func(p *process) error { p.Sleep("pause", 30*time.Second); return nil })
-			d.undo(p, map[bool]string{false: "void", true: "refund"}[isNew.Load()])
-			for run, i := runs.Add(1), int64(0); i < 3; i++ {
-				others.undo(p, fmt.Sprint("undo ", (run+i)%3))
-			}
-			return cajun.Final(errBusy)
-		}, mode)
-		d.want(t, 5*time.Second, "void")
-		isNew.Store(true)
-		crash(c)
-		d.want(t, time.Minute, "void")
-		if !strings.Contains(failure(t, c, pid), `unknown step "refund"`) {
-			t.Errorf("the reason is %q", failure(t, c, pid))
-		}
-	})
-}
-
-// TestIsNewBeforeBegunStep replaces a step whose reply was lost. Its retry must have the old key.
-func TestIsNewBeforeBegunStep(t *testing.T) {
+// TestNewVersionOfBegunStep replaces a step whose reply was lost. Its retry must have the old key.
+func TestNewVersionOfBegunStep(t *testing.T) {
 	for name, wrap := range map[string]func(*process, func(*process) error) error{
 		"plain":        func(p *process, f func(*process) error) error { return f(p) },
 		"All":          func(p *process, f func(*process) error) error { return cajun.All(p, "all", 0, f) },
@@ -265,9 +128,9 @@ func TestIsNewBeforeBegunStep(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
 				var isNew atomic.Bool
-				c, pid := startOne(t, func(p *process) error {
+				c, pid, deploy := startDeploying(t, func(p *process) error {
 					return wrap(p, func(p *process) error {
-						if isNew.Load() && p.IsNew("refund") {
+						if p.Version() >= 1 {
 							return d.step(p, "refund", 0)
 						}
 						return p.Step("void", func(_ context.Context, key string) error {
@@ -281,7 +144,7 @@ func TestIsNewBeforeBegunStep(t *testing.T) {
 				}, mode)
 				d.want(t, 5*time.Second, "void")
 				isNew.Store(true)
-				crash(c)
+				deploy(1)
 				d.want(t, time.Minute, "void")
 				wantNoProcess(t, c, pid)
 			})
@@ -289,56 +152,109 @@ func TestIsNewBeforeBegunStep(t *testing.T) {
 	}
 }
 
-// TestIsNewAtTopOfLoser adds a step before the compensation of a branch that has lost. The branch would end at that step.
-func TestIsNewAtTopOfLoser(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		d := new(diary)
-		var isNew atomic.Bool
-		c, _ := startOne(t, func(p *process) error {
-			_, err := cajun.First(p, "first", func(p *process) error {
-				if isNew.Load() && p.IsNew("fee") {
-					_ = d.step(p, "fee", 0)
-				}
-				p.Compensate(func(p *process) error { p.Sleep("pause", 30*time.Second); return d.step(p, "undo flight", 0) })
-				err := d.step(p, "flight", 0)
-				p.Sleep("work", day)
-				return err
-			}, func(p *process) error { p.Sleep("limit", time.Second); return nil })
-			return err
-		}, mode)
-		d.want(t, 5*time.Second, "flight")
-		isNew.Store(true)
-		crash(c)
-		d.want(t, time.Minute, "flight, undo flight")
-	})
-}
-
-// TestIsNewBeforeRefusedStep deploys between two compensations. The first one belongs to a step that the cancellation has kept from beginning.
-func TestIsNewBeforeRefusedStep(t *testing.T) {
-	neutral.Except(t, neutral.NoMetrics)
-	for name, place := range placesOfCode() {
-		t.Run(name, func(t *testing.T) {
+// TestRemovedStepWithCompensation takes a paid fee out of the code. With a second item, the process has as many compensations as before.
+func TestRemovedStepWithCompensation(t *testing.T) {
+	for want, items := range map[string][]string{
+		"fee hotel, undo hotel, undo fee hotel":                                         {"hotel"},
+		"fee hotel, hotel, fee car, undo car, undo fee car, undo hotel, undo fee hotel": {"hotel", "car"},
+	} {
+		t.Run(fmt.Sprint(items), func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
-				isDeployed := new(atomic.Bool)
+				var isGone atomic.Bool
 				c, pid := startOne(t, func(p *process) error {
-					return place(p, func(p *process) error {
-						p.Compensate(func(p *process) error { p.Sleep("pause", time.Minute); return d.step(p, "undo flight", 0) })
-						_, _ = deaf(p, "flight", 2*time.Second)
-						if isDeployed.Load() && p.IsNew("fee") {
-							_ = d.book(p, "fee", 0)
+					return cajun.All(p, "items", 1, each(len(items), func(p *process, i int) (err error) {
+						if !isGone.Load() {
+							err = d.book(p, "fee "+items[i], 0)
 						}
-						return d.book(p, "hotel", 0)
-					})
+						return errors.Join(err, d.book(p, items[i], 10*time.Second))
+					})...)
 				}, mode)
-				time.Sleep(time.Second)
-				if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
-					t.Fatal(err)
-				}
-				sleeps(t, c, pid)
-				isDeployed.Store(true)
-				d.want(t, 2*time.Minute, "undo hotel, undo flight")
+				time.Sleep(time.Duration(len(items))*10*time.Second - 5*time.Second)
+				isGone.Store(true)
+				crash(c)
+				cancelOrder(t, pid)
+				booked, _, _ := strings.Cut(want, ", undo")
+				d.want(t, time.Minute, booked)
+				wantStop(t, c, `stored the Step "fee hotel"`)
+
+				isGone.Store(false)
+				d.want(t, 3*time.Minute, want)
+				wantNoProcess(t, c, pid)
 			})
 		})
 	}
+}
+
+// TestEarlyReturnDuringCompensation deploys code that returns early, while a cancelled process with a reply runs a compensation.
+func TestEarlyReturnDuringCompensation(t *testing.T) {
+	for _, in := range []string{"method", "All", "First"} {
+		for _, cutAt := range []string{"Sleep", "Step"} {
+			for _, returns := range []string{"nowhere", "at the top", "in an ended All", "at the top of the work", "nil at the top of the work",
+				"between compensations", "behind the compensations"} {
+				t.Run(strings.Join([]string{in, cutAt, returns}, ","), func(t *testing.T) {
+					fakeTime(t, func(t *testing.T) { breakCompensation(t, in, cutAt, returns) })
+				})
+			}
+		}
+	}
+}
+
+func breakCompensation(t *testing.T, in, cutAt, returns string) {
+	var isBroken atomic.Bool
+	d := new(diary)
+	returnsAt := func(place string) bool { return isBroken.Load() && returns == place }
+	work := func(p *process) error {
+		switch {
+		case returnsAt("at the top of the work"):
+			return errBusy
+		case returnsAt("nil at the top of the work"):
+			return nil
+		}
+		d.undo(p, "last")
+		if returnsAt("between compensations") {
+			return errBusy
+		}
+		p.Compensate(func(p *process) error { return d.step(p, "release", 10*time.Second) })
+		if returnsAt("behind the compensations") {
+			return errBusy
+		}
+		if cutAt == "Step" {
+			return d.step(p, "work", time.Hour)
+		}
+		p.Sleep("check", time.Hour)
+		return nil
+	}
+	c := startAgents(t, func(p *process, _ int64) (int64, error) {
+		if returnsAt("at the top") {
+			return 0, errBusy
+		}
+		if err := cajun.All(p, "ended", 0, func(*process) error {
+			if returnsAt("in an ended All") {
+				return errBusy
+			}
+			return nil
+		}); err != nil {
+			return 0, err
+		}
+		return 0, surroundings()[in](p, work)
+	}, nil, cajun.WithProcessReplay(false))
+	pid := agent(c.Client(), "a")
+	later(t.Context(), pid.Plan, 1)
+	time.Sleep(time.Second)
+	if err := cajun.Cancel(t.Context(), pid.Plan); err != nil {
+		t.Fatal(err)
+	}
+	time.Sleep(5 * time.Second)
+	isBroken.Store(true)
+	restart(c, pid)
+	if returns == "nowhere" {
+		d.want(t, 20*time.Second, "release, last")
+		return
+	}
+
+	d.want(t, 20*time.Second, "")
+	wantStopOf(t, c, agents, pid.Key())
+	isBroken.Store(false)
+	d.want(t, 2*time.Minute, "release, last")
 }

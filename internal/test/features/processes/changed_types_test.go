@@ -82,7 +82,7 @@ func TestOtherMessageStops(t *testing.T) {
 				isNew.Store(true)
 				crash(c)
 				s.want(t, time.Minute, map[string]int{"use": 0})
-				wantReason(t, c, `the step "x" has stored google.protobuf.Duration, and the code reads it as google.protobuf.Timestamp`)
+				wantStop(t, c, `stored google.protobuf.Duration in the result of "x", but the code reads it as google.protobuf.Timestamp`)
 
 				isNew.Store(false)
 				s.want(t, guarantee.DefaultOneWayMaxBackoff, map[string]int{"use": 1})

@@ -1,6 +1,7 @@
 package processes
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"testing"
@@ -17,16 +18,13 @@ func TestBriefState(t *testing.T) {
 	t.Parallel()
 	for where, f := range map[string]func(p *process, wait func(*process) error) error{
 		"alone": func(p *process, wait func(*process) error) error { return wait(p) },
-		"in a goroutine": func(p *process, wait func(*process) error) error {
-			return fanOuts()["unbuffered channel"](func(i int) error {
-				if i == 1 {
-					return wait(p)
-				}
-				return nil
-			})
+		"in All": func(p *process, wait func(*process) error) error {
+			return cajun.All(p, "all", 0, returns, wait, returns)
 		},
 		"beside a failing step": func(p *process, wait func(*process) error) error {
-			_, err := cajun.First(p, "first", wait, func(p *process) error { return play(p, nil, "!a") })
+			_, err := cajun.First(p, "first", wait, func(p *process) error {
+				return p.Step("a", func(context.Context, string) error { return errBusy })
+			})
 			return err
 		},
 	} {
@@ -38,7 +36,6 @@ func TestBriefState(t *testing.T) {
 					c, pid := startOne(t, func(p *process) error {
 						wanted := true
 						err := f(p, func(p *process) error {
-							// After the end of a run, this sets the variable to false.
 							wanted, _ = cajun.Wait(p, "alarm", day, func(o *order) (bool, bool) { yes, _ := approved(o); return true, wanted && yes })
 							return nil
 						})

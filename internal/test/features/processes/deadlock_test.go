@@ -24,7 +24,7 @@ var (
 	sellers = newTraders("shop.v1.Seller")
 )
 
-// soon is the time in which a deadlock is broken. A run can take 2 s to notice that it only waits, if other tests start goroutines.
+// soon is the time in which a deadlock is broken.
 const soon = 15 * time.Second
 
 // stepTimeout is the default timeout of a step.
@@ -287,15 +287,8 @@ func TestDeadlockFailsOneProcess(t *testing.T) {
 			m.start("a", "Ask", m.awaits("b", "Ask", returns))
 			m.start("b", "Ask", both(m.awaits("c", "Ask", after(3*time.Second, returns)), m.callsBriefly("a", "Ask", returns)))
 		}, soon, 1, 1},
-		"goroutine": {func(m *market) {
-			m.ring("Ask", func(key, method string, child script) script {
-				await := m.awaits(key, method, child)
-				return func(p *process) error {
-					result := make(chan error, 1)
-					go func() { result <- await(p) }()
-					return <-result
-				}
-			}, "a", "b")
+		"branch": {func(m *market) {
+			m.ring("Ask", func(key, method string, child script) script { return both(m.awaits(key, method, child), returns) }, "a", "b")
 		}, soon, 1, 1},
 		"compensation": {func(m *market) {
 			undo := m.awaits("b", "Ask", m.awaits("a", "Ask", returns))

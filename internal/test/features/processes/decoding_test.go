@@ -2,8 +2,10 @@ package processes
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"runtime"
+	"slices"
 	"testing"
 	"time"
 	"weak"
@@ -11,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
-// This file checks results that goroutines decode before they may return them.
+// This file checks the results that branches decode.
 
 // bulky is a result whose decoding takes as long as it says, like that of a large one.
 type bulky time.Duration
@@ -34,69 +36,44 @@ func TestSlowDecodingKeepsOrder(t *testing.T) {
 		for _, decoding := range []time.Duration{10 * time.Millisecond, 500 * time.Millisecond} {
 			t.Run(fmt.Sprint(name, "/", decoding), func(t *testing.T) {
 				wantSameArguments(t, func(p *process, y *payment) error {
-					var order string
+					var order []string
 					if err := place(p, func(p *process) error {
-						results := make(chan string, 2)
-						go func() {
-							b, _ := fetchBulky(p, decoding)
+						return cajun.All(p, "both", 0, func(p *process) error {
+							b, err := fetchBulky(p, decoding)
 							time.Sleep(50 * time.Microsecond)
-							results <- fmt.Sprint(b)
-						}()
-						go func() { name, _ := deaf(p, "small", 5*time.Second); results <- name }()
-						order = <-results + " " + <-results
-						return nil
+							order = append(order, fmt.Sprint(b))
+							return err
+						}, func(p *process) error {
+							name, err := deaf(p, "small", 5*time.Second)
+							order = append(order, name)
+							return err
+						})
 					}); err != nil {
 						return err
 					}
-					if want := fmt.Sprint(bulky(decoding), " small"); order != want {
+					if want := []string{fmt.Sprint(bulky(decoding)), "small"}; !slices.Equal(order, want) {
 						t.Errorf("a run has got %s, want %s", order, want)
 					}
-					return y.pay(p, order)
+					return y.pay(p, fmt.Sprint(order))
 				})
 			})
 		}
 	}
 }
 
-// TestLateResultOfGoroutine has a result that is decoded while its branch loses. The code must not get it.
-func TestLateResultOfGoroutine(t *testing.T) {
-	for wins := 50 * time.Millisecond; wins < 400*time.Millisecond; wins += 100 * time.Millisecond { // storing the result decodes it, too
-		t.Run(wins.String(), func(t *testing.T) { testLateResult(t, wins) })
-	}
-}
-
-func testLateResult(t *testing.T, wins time.Duration) {
-	wantSameArguments(t, func(p *process, y *payment) error {
-		got := make(chan bulky, 1)
-		if _, err := cajun.First(p, "group", func(*process) error { time.Sleep(wins); return nil }, func(p *process) error {
-			go func() {
-				b, hasEnded := cajun.Wait(p, "late", day, func(*order) (bulky, bool) { return bulky(100 * time.Millisecond), true })
-				if !hasEnded && b != 0 {
-					t.Error("a wait without a result has returned a value")
-				}
-				got <- b
-			}()
-			return stopped(p)
-		}); err != nil {
-			return err
-		}
-		return y.pay(p, <-got)
-	})
-}
-
-func TestRunKeepsNoResultOfGoroutine(t *testing.T) {
+func TestRunKeepsNoResultOfBranch(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		type page struct{ Text string }
 		_, pid := startOne(t, func(p *process) error {
-			results := make(chan weak.Pointer[page], 1)
-			go func() {
-				result, _ := cajun.Step(p, "fetch", func(context.Context, string) (*page, error) { return &page{"text"}, nil })
-				results <- weak.Make(result)
-			}()
-			result := <-results
-			time.Sleep(time.Millisecond) // until the goroutine has ended
+			var result weak.Pointer[page]
+			err := cajun.All(p, "all", 0, func(p *process) error {
+				fetched, err := cajun.Step(p, "fetch", func(context.Context, string) (*page, error) { return &page{"text"}, nil })
+				result = weak.Make(fetched)
+				return err
+			})
+			time.Sleep(time.Millisecond) // until the goroutine of the branch has ended
 			runtime.GC()
-			return setEnd(p, result.Value() == nil)
+			return errors.Join(err, setEnd(p, result.Value() == nil))
 		}, cajun.WithProcessReplay(false))
 		if !await(t, pid, "end").GetBoolValue() {
 			t.Error("the run keeps a result that the code has dropped")

@@ -3,23 +3,17 @@ package processes
 import (
 	"context"
 	"fmt"
-	"hash/fnv"
 	"strings"
-	"sync/atomic"
 	"testing"
 	"time"
 
-	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
-	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/stateschema"
-	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestStoredValuesOfAnotherType has a release that would read the numbers of requests and replies as zero. No start refuses it,
@@ -76,46 +70,6 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 		until(t, "the step after the rollback", func() bool { return s.count("1200") == 1 })
 		if s.count("0") > 0 {
 			t.Error("the process has run with zero")
-		}
-	})
-}
-
-// sources keeps the field site of the latest stored step.
-type sources struct {
-	latest atomic.Uint32
-}
-
-func (s *sources) open() state.Store {
-	return statetest.Wrap(memstate.New(), statetest.Hooks{Commit: s.commit})
-}
-
-func (s *sources) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
-	for _, c := range commits {
-		for _, row := range c.Put {
-			if task := new(statev1.StoredTask); strings.HasPrefix(row.Name, "s/") && proto.Unmarshal(row.Value, task) == nil {
-				s.latest.Store(task.GetStep().GetSite())
-			}
-		}
-	}
-	return next(ctx, commits)
-}
-
-func sleepInSecondLine(p *process, _ *wrapperspb.Int64Value) error {
-	p.Sleep("night", day)
-	return nil
-}
-
-// TestStepHasNoAddress checks what a stored step knows of its place in the code, because another build has to find the same.
-func TestStepHasNoAddress(t *testing.T) {
-	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
-		store := new(sources)
-		c, pid := start(t, sleepInSecondLine, cajun.WithState(store.open()))
-		sleeps(t, c, pid)
-		want := fnv.New32a()
-		fmt.Fprintln(want, "github.com/cajun-go/cajun/internal/test/features/processes.sleepInSecondLine", 1)
-		if got := store.latest.Load(); got != want.Sum32() {
-			t.Errorf("the hash is %d, want %d", got, want.Sum32())
 		}
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
@@ -68,7 +69,8 @@ func TestFirstAfterAFailure(t *testing.T) {
 		s := newServices()
 		_, pid := startOne(t, func(p *process) error {
 			_, err := cajun.First(p, "work", func(p *process) error {
-				return together(func() error { return s.slow(p, "model", 4*time.Minute) }, func() error { return s.failing(p, "tool", 1, time.Hour) })
+				return cajun.All(p, "both", 0, func(p *process) error { return s.slow(p, "model", 4*time.Minute) },
+					func(p *process) error { return s.failing(p, "tool", 1, time.Hour) })
 			}, stopped)
 			return errors.Join(err, s.note(p, "end"))
 		}, mode)
@@ -91,7 +93,7 @@ func TestStopInARunThatGoesOn(t *testing.T) {
 		}
 		c := neutral.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.Handle(approve, slowly(100*time.Millisecond)),
 			cajun.Handle(signal, slowly(5*time.Second)), cajun.HandleProcess(fulfil, func(p *process, _ *wrapperspb.Int64Value) error {
-				return together(func() error { return s.slow(p, "model", 20*time.Second) }, func() error {
+				return cajun.All(p, "both", 0, func(p *process) error { return s.slow(p, "model", 20*time.Second) }, func(p *process) error {
 					_, err := cajun.First(p, "pay", func(p *process) error { return s.failing(p, "charge", 1, 10*time.Second) }, stopped)
 					return errors.Join(err, s.note(p, "end"))
 				})
@@ -99,35 +101,18 @@ func TestStopInARunThatGoesOn(t *testing.T) {
 		pid := cajun.NewPid(c.Client(), orders, "17")
 		begin(t, pid, 1)
 		s.want(t, 8*time.Second, map[string]int{"charge": 1})
-		if err := together(func() error { _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); return err }, func() error {
-			time.Sleep(50 * time.Millisecond)
-			_, err := signal.Call(t.Context(), pid, wrapperspb.Bool(true))
-			return err
-		}); err != nil {
+		var calls errgroup.Group
+		calls.Go(func() error { _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); return err })
+		time.Sleep(50 * time.Millisecond)
+		calls.Go(func() error { _, err := signal.Call(t.Context(), pid, wrapperspb.Bool(true)); return err })
+		if err := calls.Wait(); err != nil {
 			t.Fatal(err)
 		}
 		s.want(t, time.Minute, map[string]int{"charge": 1, "end": 1})
 	})
 }
 
-// TestBranchAtAChannel has a branch that reaches no step. It holds the first attempt of the payment back for 2 s. The time limit ends soon
-// after that attempt, or during its pause.
-func TestBranchAtAChannel(t *testing.T) {
-	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		for _, limit := range []time.Duration{2100 * time.Millisecond, 10 * time.Second} {
-			s := newServices()
-			startOne(t, func(p *process) error {
-				done := make(chan struct{})
-				_, err := cajun.First(p, "work", func(p *process) error { defer close(done); return s.failing(p, "charge", 9, time.Hour) },
-					func(p *process) error { p.Sleep("limit", limit); return nil }, func(p *process) error { <-done; return stopped(p) })
-				return errors.Join(err, s.note(p, "end"))
-			}, mode)
-			s.want(t, limit+5*time.Second, map[string]int{"charge": 1, "end": 1})
-		}
-	})
-}
-
-// TestRenamedStepBesideADueAttempt has one branch that returns, one whose attempt is held back for that, and one at an unknown step.
+// TestRenamedStepBesideADueAttempt has one branch that returns, one whose attempt is held back for that, and one at a renamed step.
 func TestRenamedStepBesideADueAttempt(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		s := newServices()
@@ -144,7 +129,7 @@ func TestRenamedStepBesideADueAttempt(t *testing.T) {
 		name.Store("deadline")
 		time.Sleep(2 * time.Minute)
 		c.Restart(0)
-		until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), "unknown step") })
+		until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), `comes to the Sleep "deadline"`) })
 		s.want(t, 0, map[string]int{"charge": 1})
 	})
 }

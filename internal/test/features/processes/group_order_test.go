@@ -2,8 +2,8 @@ package processes
 
 import (
 	"context"
-	"fmt"
-	"sync"
+	"errors"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -11,9 +11,20 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
-// This file checks the order of a First or All in a goroutine. A later run goes through their branches again, which takes time.
+// This file checks the order of a First or All beside other branches. A later run goes through their branches again, which takes time.
 
-func TestGroupInGoroutineKeepsOrder(t *testing.T) {
+// orderOf runs functions as the branches of an All, and returns their results in the order in which they have returned.
+func orderOf(p *process, all ...func(*process) string) (string, error) {
+	var order []string
+	err := cajun.All(p, "order", 0, each(len(all), func(p *process, i int) error {
+		result := all[i](p)
+		order = append(order, result)
+		return nil
+	})...)
+	return strings.Join(order, " "), err
+}
+
+func TestGroupInBranchKeepsOrder(t *testing.T) {
 	fetch := func(p *process) error { _, err := fetchBulky(p, 10*time.Millisecond); return err }
 	limit := func(p *process) error { p.Sleep("inner limit", time.Second); return nil }
 	refuse := func(p *process) error {
@@ -39,18 +50,16 @@ func TestGroupInGoroutineKeepsOrder(t *testing.T) {
 			t.Run(outer+"/"+inner, func(t *testing.T) {
 				wantSameArguments(t, func(p *process, y *payment) error {
 					var order string
-					if err := place(p, func(p *process) error {
-						results := make(chan string, 4)
-						pass := func(name string) { time.Sleep(50 * time.Microsecond); results <- name }
-						go func() { group(p); pass("group") }()
-						go func() {
-							_ = cajun.All(p, "other", 0, func(p *process) error { _, err := deaf(p, "a", 3*time.Second); return err })
-							results <- "a"
-						}()
-						go func() { name, _ := deaf(p, "b", 4*time.Second); pass(name) }()
-						go func() { name, _ := deaf(p, "c", 5*time.Second); results <- name }()
-						order = <-results + " " + <-results + " " + <-results + " " + <-results
-						return nil
+					if err := place(p, func(p *process) (err error) {
+						slowly := func(name string) string { time.Sleep(50 * time.Microsecond); return name }
+						order, err = orderOf(p, func(p *process) string { group(p); return slowly("group") },
+							func(p *process) string {
+								_ = cajun.All(p, "other", 0, func(p *process) error { _, err := deaf(p, "a", 3*time.Second); return err })
+								return "a"
+							},
+							func(p *process) string { name, _ := deaf(p, "b", 4*time.Second); return slowly(name) },
+							func(p *process) string { name, _ := deaf(p, "c", 5*time.Second); return name })
+						return err
 					}); err != nil {
 						return err
 					}
@@ -61,28 +70,11 @@ func TestGroupInGoroutineKeepsOrder(t *testing.T) {
 	}
 }
 
-// TestGroupsWithOneChannel has a result between the ends of two groups. In a later run, it waits for the first group, which needs the second one.
-func TestGroupsWithOneChannel(t *testing.T) {
-	wantSameArguments(t, func(p *process, y *payment) error {
-		names := make(chan string)
-		ended := make(chan error, 3)
-		go func() {
-			ended <- cajun.All(p, "make", 0, func(p *process) error { name, err := deaf(p, "item", time.Second); names <- name; return err })
-		}()
-		go func() { _, err := deaf(p, "between", 2*time.Second); ended <- err }()
-		go func() {
-			ended <- cajun.All(p, "use", 0, func(p *process) error { _, err := deaf(p, "use "+<-names, 2*time.Second); return err })
-		}()
-		return y.pay(p, [3]error{<-ended, <-ended, <-ended})
-	})
-}
-
 func TestCrashWhileGroupCompensates(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		var hasCrashed atomic.Bool
 		c, pid := startOne(t, func(p *process) error {
-			results := make(chan string, 2)
-			go func() {
+			order, err := orderOf(p, func(p *process) string {
 				_, _ = cajun.First(p, "group", func(p *process) error { p.Sleep("limit", time.Second); return nil }, func(p *process) error {
 					p.Compensate(func(p *process) error {
 						return p.Step("undo", func(ctx context.Context, _ string) error {
@@ -95,15 +87,14 @@ func TestCrashWhileGroupCompensates(t *testing.T) {
 					_, _ = deaf(p, "book", 0)
 					return stopped(p)
 				})
-				results <- "group"
-			}()
-			go func() {
+				return "group"
+			}, func(p *process) string {
 				_, _ = deaf(p, "a", 2*time.Second)
 				time.Sleep(100 * time.Millisecond)
 				name, _ := deaf(p, "b", time.Second)
-				results <- name
-			}()
-			return setEnd(p, <-results+" "+<-results == "b group")
+				return name
+			})
+			return errors.Join(err, setEnd(p, order == "b group"))
 		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
 		time.Sleep(5 * time.Second)
 		c.Kill(0)
@@ -115,139 +106,18 @@ func TestCrashWhileGroupCompensates(t *testing.T) {
 	})
 }
 
-// TestUnsavedEndsOfGroups has two groups that return in another order than that of their decisions. No commit of a step follows.
-func TestUnsavedEndsOfGroups(t *testing.T) {
+// TestCloseEndsOfGroups has two groups whose losers end in another order than that of their decisions.
+func TestCloseEndsOfGroups(t *testing.T) {
 	wantSameArguments(t, func(p *process, y *payment) error {
-		results := make(chan string, 2)
-		race := func(name string, wins, stops time.Duration) {
-			_, _ = cajun.First(p, name, func(p *process) error { _, err := deaf(p, name+" wins", wins); return err }, func(p *process) error {
-				return p.Step(name+" loses", func(ctx context.Context, _ string) error { <-ctx.Done(); time.Sleep(stops); return ctx.Err() })
-			})
-			results <- name
-		}
-		go race("a", time.Second, 60*time.Millisecond)
-		go race("b", 1020*time.Millisecond, 20*time.Millisecond)
-		return y.pay(p, <-results+<-results)
-	})
-}
-
-// TestOrderBesideQuietGroup has results that wait for a group in vain. They must still keep the order among themselves.
-func TestOrderBesideQuietGroup(t *testing.T) {
-	wantSameArguments(t, func(p *process, y *payment) error {
-		results := make(chan string, 2)
-		ended := make(chan error, 1)
-		go func() {
-			ended <- cajun.All(p, "quiet", 0, func(*process) error { time.Sleep(time.Second); return nil })
-		}()
-		go func() {
-			_, _ = deaf(p, "a", 2*time.Second)
-			time.Sleep(10 * time.Millisecond)
-			name, _ := deaf(p, "b", time.Second)
-			results <- name
-		}()
-		go func() { name, _ := deaf(p, "c", 4*time.Second); results <- name }()
-		return y.pay(p, [3]any{<-results, <-results, <-ended})
-	})
-}
-
-// TestRemovedStepBesideGroups has an open group that waits for an ended one. A result then comes between them, and waits for a removed step.
-func TestRemovedStepBesideGroups(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		var isNew atomic.Bool
-		s := newServices()
-		c, _ := startOne(t, func(p *process) error {
-			var all sync.WaitGroup
-			delay := time.Millisecond
-			if !isNew.Load() {
-				delay = 3 * time.Second
-				all.Go(func() { time.Sleep(time.Second); _, _ = deaf(p, "removed", 3*time.Second) })
-			}
-			all.Go(func() {
-				_ = cajun.All(p, "ended", 0, func(*process) error { time.Sleep(100 * time.Millisecond); return nil })
-			})
-			all.Go(func() { time.Sleep(5*time.Millisecond + delay/6); _, _ = deaf(p, "between", 2*time.Second) })
-			all.Go(func() {
-				time.Sleep(delay)
-				_ = cajun.All(p, "open", 0, func(p *process) error { p.Sleep("pause", 10*time.Second); return s.note(p, "next") })
-			})
-			all.Wait()
-			return nil
-		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
-		time.Sleep(5 * time.Second)
-		isNew.Store(true)
-		crash(c)
-		s.want(t, time.Minute, map[string]int{"next": 1})
-	})
-}
-
-// TestLoserBehindQuietGroup has a loop whose first group lets a result wait in vain. The next loser must still get as far as it had come.
-func TestLoserBehindQuietGroup(t *testing.T) {
-	wantSameArguments(t, func(p *process, y *payment) error {
-		var reached []bool
-		for _, quiet := range []time.Duration{time.Second, 0} {
-			name := quiet.String()
-			if _, err := cajun.First(p, name, func(p *process) error { _, err := deaf(p, name+" wins", 5*time.Second); return err }, func(p *process) error {
-				var hasReached atomic.Bool
-				go func() {
-					time.Sleep(50 * time.Millisecond)
-					hasReached.Store(true)
-					_ = cajun.All(p, name+" group", 0, func(*process) error { time.Sleep(quiet); return nil })
-				}()
-				_, err := deaf(p, name+" beside", 2*time.Second)
-				reached = append(reached, hasReached.Load())
-				p.Sleep(name+" loses", day)
-				return err
-			}); err != nil {
-				return err
-			}
-		}
-		return y.pay(p, [2]bool(reached))
-	})
-}
-
-// TestGroupBehindQuietGroup has such a loop, too. Its next group must keep its place.
-func TestGroupBehindQuietGroup(t *testing.T) {
-	wantSameArguments(t, func(p *process, y *payment) error {
-		var order string
-		for _, quiet := range []time.Duration{time.Second, 50 * time.Millisecond} {
-			results := make(chan string, 2)
-			go func() {
-				_ = cajun.All(p, quiet.String(), 0, func(*process) error { time.Sleep(quiet); return nil })
-				results <- "group"
-			}()
-			go func() { name, _ := deaf(p, "beside "+quiet.String(), 2*time.Second); results <- name }()
-			order = <-results + " " + <-results
-		}
-		return y.pay(p, order)
-	})
-}
-
-// TestManyQuietGroups has new code in which each group of a loop needs a later result. The waits for them must not add up.
-func TestManyQuietGroups(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		var isNew atomic.Bool
-		s := newServices()
-		c, _ := startOne(t, func(p *process) error {
-			for i := range 200 {
-				var all, later sync.WaitGroup
-				later.Go(func() { _, _ = deaf(p, fmt.Sprint("later ", i), 10*time.Millisecond) })
-				all.Go(func() {
-					_ = cajun.All(p, fmt.Sprint("group ", i), 0, func(*process) error {
-						if isNew.Load() {
-							later.Wait()
-						}
-						return nil
-					})
+		race := func(name string, wins, stops time.Duration) func(*process) string {
+			return func(p *process) string {
+				_, _ = cajun.First(p, name, func(p *process) error { _, err := deaf(p, name+" wins", wins); return err }, func(p *process) error {
+					return p.Step(name+" loses", func(ctx context.Context, _ string) error { <-ctx.Done(); time.Sleep(stops); return ctx.Err() })
 				})
-				all.Wait()
-				later.Wait()
+				return name
 			}
-			p.Sleep("pause", 10*time.Second)
-			return s.note(p, "next")
-		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
-		time.Sleep(5 * time.Second)
-		isNew.Store(true)
-		crash(c)
-		s.want(t, 20*time.Second, map[string]int{"next": 1})
+		}
+		order, err := orderOf(p, race("a", time.Second, 60*time.Millisecond), race("b", 1020*time.Millisecond, 20*time.Millisecond))
+		return errors.Join(err, y.pay(p, order))
 	})
 }

@@ -85,7 +85,7 @@ func TestHeldResultIsStored(t *testing.T) {
 	for name, goOn := range map[string]func(*process) error{
 		"error":     func(*process) error { return errors.New("not now") },
 		"panic":     func(*process) error { panic("not now") },
-		"sleep":     func(p *process) error { p.Sleep("pause", time.Minute); return nil },
+		"sleep":     func(p *process) error { p.Sleep("pause", 30*time.Second); return nil },
 		"slow code": func(*process) error { time.Sleep(time.Second); return nil },
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -97,11 +97,15 @@ func TestHeldResultIsStored(t *testing.T) {
 					if err := outside.note(p, "charge"); err != nil {
 						return err
 					}
-					if outside.call("code", "") > 1 {
+					if outside.call("code", "") == 1 {
+						close(passed)
+					} else if name != "sleep" { // a replay has to come to the stored sleep
 						return setEnd(p, true)
 					}
-					close(passed)
-					return goOn(p)
+					if err := goOn(p); err != nil {
+						return err
+					}
+					return setEnd(p, true)
 				})
 				<-passed
 				time.Sleep(5 * commitTime)
@@ -126,18 +130,18 @@ func TestResultIsNotHeldBesideStep(t *testing.T) {
 		startCounted(t, store, func(p *process) error {
 			runs := make(chan struct{})
 			charged := make(chan int64, 1)
-			sent := make(chan error, 1)
-			go func() {
-				sent <- p.Step("send", func(context.Context, string) error {
+			return cajun.All(p, "both", 0, func(p *process) error {
+				return p.Step("send", func(context.Context, string) error {
 					close(runs)
 					before := <-charged
 					commits <- store.commits.Load() - before
 					return nil
 				})
-			}()
-			before, err := cajun.Step(p, "charge", func(context.Context, string) (int64, error) { <-runs; return store.commits.Load(), nil })
-			charged <- before
-			return errors.Join(err, <-sent)
+			}, func(p *process) error {
+				before, err := cajun.Step(p, "charge", func(context.Context, string) (int64, error) { <-runs; return store.commits.Load(), nil })
+				charged <- before
+				return err
+			})
 		})
 		if <-commits == 0 {
 			t.Error("a step has used a result that was not stored")

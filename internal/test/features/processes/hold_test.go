@@ -18,7 +18,7 @@ import (
 type starter func(isRated bool, f func(*process) error)
 
 // holdSteps starts a cluster with moves that wait, and returns when the step long begins. They hold new steps from 5 s after that.
-func holdSteps(t *testing.T, timeout time.Duration, long func(context.Context, *process, func() error)) (start starter) {
+func holdSteps(t *testing.T, timeout time.Duration, long func(context.Context, func() error)) (start starter) {
 	kind := &cajun.Kind{Name: "moves.v1.Held", Home: "tenant", Shards: 256, Delivery: guarantee.ExactlyOnce}
 	plain := cajun.NewOneWay[*wrappedInt](kind, "Plain", cajun.MethodOptions{Queue: &cajun.QueueOptions{AtOnce: 9}})
 	rated := cajun.NewOneWay[*wrappedInt](kind, "Rated", cajun.MethodOptions{Queue: &cajun.QueueOptions{AtOnce: 50, Rate: 1, Per: time.Second}})
@@ -50,7 +50,7 @@ func holdSteps(t *testing.T, timeout time.Duration, long func(context.Context, *
 	time.Sleep(5 * time.Second)
 	start(false, func(p *process) error {
 		return p.With(cajun.StepOptions{Timeout: timeout}).Step("long", func(ctx context.Context, key string) error {
-			long(ctx, p, func() error {
+			long(ctx, func() error {
 				_, err := reply.Call(cajun.WithIdempotencyKey(ctx, key), cajun.NewPid(p, kind, p.Key()), number(0))
 				return err
 			})
@@ -72,31 +72,21 @@ func spend(ctx context.Context, d time.Duration) {
 	}
 }
 
+// TestAwaitedStepsAreNotHeld has a step that calls a process of its actor.
 func TestAwaitedStepsAreNotHeld(t *testing.T) {
-	for name, await := range map[string]func(p *process, call func() error) error{
-		"a process": func(_ *process, call func() error) error { return call() },
-		"a goroutine": func(p *process, _ func() error) error {
-			result := make(chan error, 1)
-			go func() { result <- busy(p, "inner", 0) }()
-			return <-result
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				var ended atomic.Int64
-				holdSteps(t, time.Hour, func(ctx context.Context, p *process, call func() error) {
-					spend(ctx, 7*time.Second)
-					if await(p, call) == nil {
-						ended.Add(1)
-					}
-				})
-				time.Sleep(9 * time.Second)
-				if ended.Load() != homeCount {
-					t.Errorf("%d steps have ended, want %d", ended.Load(), homeCount)
-				}
-			})
+	fakeTime(t, func(t *testing.T) {
+		var ended atomic.Int64
+		holdSteps(t, time.Hour, func(ctx context.Context, call func() error) {
+			spend(ctx, 7*time.Second)
+			if call() == nil {
+				ended.Add(1)
+			}
 		})
-	}
+		time.Sleep(9 * time.Second)
+		if ended.Load() != homeCount {
+			t.Errorf("%d steps have ended, want %d", ended.Load(), homeCount)
+		}
+	})
 }
 
 // TestHoldsAreBounded has steps that always overlap. Short ones beside them wait for a bounded time, and most of the time not at all.
@@ -104,16 +94,12 @@ func TestHoldsAreBounded(t *testing.T) {
 	for timeout, want := range map[time.Duration]time.Duration{time.Hour: time.Minute, 200 * time.Second: 40 * time.Second} {
 		t.Run(timeout.String(), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
-				start := holdSteps(t, timeout, func(context.Context, *process, func() error) {})
+				start := holdSteps(t, timeout, func(context.Context, func() error) {})
 				for range 2 {
 					start(false, func(p *process) (err error) {
-						var all sync.WaitGroup
-						all.Go(func() {
-							for i := 0; err == nil; i++ {
-								err = busy(p.With(cajun.StepOptions{Timeout: timeout}), fmt.Sprint(i), 70*time.Second)
-							}
-						})
-						all.Wait()
+						for i := 0; err == nil; i++ {
+							err = busy(p.With(cajun.StepOptions{Timeout: timeout}), fmt.Sprint(i), 70*time.Second)
+						}
 						return err
 					})
 					time.Sleep(2 * time.Second)
@@ -136,7 +122,7 @@ func TestHoldsAreBounded(t *testing.T) {
 
 func TestHoldKeepsTheRate(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		start := holdSteps(t, time.Hour, func(ctx context.Context, _ *process, _ func() error) { spend(ctx, 2*time.Minute) })
+		start := holdSteps(t, time.Hour, func(ctx context.Context, _ func() error) { spend(ctx, 2*time.Minute) })
 		var log beginLog
 		for range 30 {
 			start(true, func(p *process) error { return log.step(p, "call", 0) })

@@ -26,31 +26,15 @@ func (f around) interceptor(next cajun.Invoker) cajun.Invoker {
 
 func passOn(next cajun.Invoker) cajun.Invoker { return next }
 
-// These are plan and research with a version.
-var (
-	versionedPlan     = cajun.NewMethod[*wrappedInt, *wrappedInt](agents, "Plan", cajun.MethodOptions{Process: true, Version: 1, OldestVersion: 1})
-	versionedResearch = cajun.NewMethod[*wrappedInt, *wrappedInt](agents, "Research", cajun.MethodOptions{Process: true, Version: 1, OldestVersion: 1})
-)
-
-// inBothEngines runs a test with agents whose Plan awaits a child, which doubles its request. starts counts the children.
-func inBothEngines(t *testing.T, option cajun.Option, test func(t *testing.T, parent agentPid, starts *atomic.Int64)) {
-	for _, engine := range []string{"unversioned", "versioned"} {
-		t.Run(engine, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				var starts atomic.Int64
-				child := replying(func(p *process, n int64) (int64, error) {
-					return 2 * n, p.Step("count", func(context.Context, string) error { starts.Add(1); return nil })
-				})
-				handlers := []cajun.Handler[*order]{cajun.HandleProcessWithReply(plan, replying(ask).run), cajun.HandleProcessWithReply(research, child.run)}
-				if engine == "versioned" {
-					handlers = []cajun.Handler[*order]{cajun.HandleProcessWithReply(versionedPlan, replying(ask).run),
-						cajun.HandleProcessWithReply(versionedResearch, child.run)}
-				}
-				c := neutral.Start(t, 2, option, cajun.HostWithState(agents, newOrder, handlers...))
-				test(t, agent(c.Client(), "parent"), &starts)
-			})
-		})
-	}
+// withDoublingChild runs a test with agents whose Plan awaits a child, which doubles its request. starts counts the children.
+func withDoublingChild(t *testing.T, option cajun.Option, test func(t *testing.T, parent agentPid, starts *atomic.Int64)) {
+	fakeTime(t, func(t *testing.T) {
+		var starts atomic.Int64
+		c := startAgents(t, ask, func(p *process, n int64) (int64, error) {
+			return 2 * n, p.Step("count", func(context.Context, string) error { starts.Add(1); return nil })
+		}, option)
+		test(t, agent(c.Client(), "parent"), &starts)
+	})
 }
 
 // TestAwaitPassesInterceptors wants one child, and its reply at once, whatever an interceptor does with the message that starts it.
@@ -79,7 +63,7 @@ func TestAwaitPassesInterceptors(t *testing.T) {
 		}),
 	} {
 		t.Run(name, func(t *testing.T) {
-			inBothEngines(t, cajun.WithOutbound(interceptor), func(t *testing.T, parent agentPid, starts *atomic.Int64) {
+			withDoublingChild(t, cajun.WithOutbound(interceptor), func(t *testing.T, parent agentPid, starts *atomic.Int64) {
 				ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 				defer cancel()
 				got := later(ctx, parent.Plan, 21)()
@@ -103,7 +87,7 @@ func TestAwaitSeesHiddenError(t *testing.T) {
 		_, _ = next(ctx, call, tooLarge)
 		return nil, nil
 	})
-	inBothEngines(t, cajun.WithOutbound(hide.interceptor), func(t *testing.T, parent agentPid, _ *atomic.Int64) {
+	withDoublingChild(t, cajun.WithOutbound(hide.interceptor), func(t *testing.T, parent agentPid, _ *atomic.Int64) {
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 		defer cancel()
 		_, err := parent.Plan(ctx, number(21))

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -76,7 +77,7 @@ func (d *diary) stubborn(p *process, takes time.Duration) error {
 	})
 }
 
-// A first attempt stores nothing by itself. So in an export, its process looks like one that has not begun.
+// The import restores only the row of the process, so it looks like one that has not begun.
 func TestCancelAfterHoldInFirstStep(t *testing.T) {
 	for _, restores := range []bool{false, true} {
 		t.Run(fmt.Sprint(restores), func(t *testing.T) {
@@ -136,39 +137,48 @@ func (s *failsOnce) commit(ctx context.Context, commits []state.Commit, next sta
 	return next(ctx, commits)
 }
 
+// The new code replaces a step that has had its effect. The process stops until a rollback.
 func TestDeploymentAfterHold(t *testing.T) {
 	for _, moment := range []string{"running step", "held result", "failed commit"} {
 		t.Run(moment, func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				answered := make(chan struct{}, 2)
+				answered := make(chan struct{})
+				announce := sync.OnceFunc(func() { close(answered) })
 				store := new(failsOnce)
 				var isDeployed atomic.Bool
 				c, pid := startOne(t, func(p *process) error {
-					if isDeployed.Load() && p.IsNew("provider") {
+					if isDeployed.Load() {
 						return d.step(p, "other charge", 0)
 					}
 					err := d.charge(p)
-					answered <- struct{}{}
+					announce()
 					time.Sleep(5 * time.Millisecond)
 					return errors.Join(err, d.step(p, "deliver", 0))
 				}, cajun.WithProcessReplay(false), cajun.WithState(store.open()))
 				d.want(t, time.Second, "charge")
-				if moment == "held result" {
+				store.isArmed.Store(moment == "failed commit")
+				if moment != "running step" {
 					<-answered
 				}
-				store.isArmed.Store(moment == "failed commit")
+				if moment == "failed commit" {
+					time.Sleep(6 * time.Millisecond)
+				}
 				whileHeld(t, c, orders, pid.Key(), func() { isDeployed.Store(true) })
-				d.want(t, 2*time.Minute, "charge, deliver")
+				d.want(t, 2*time.Minute, "charge")
+				wantStop(t, c, `stored the Step "charge"`, `comes to the Step "other charge"`)
 				if store.isArmed.Load() {
 					t.Error("no commit has failed")
 				}
+
+				isDeployed.Store(false)
+				d.want(t, 3*time.Minute, "charge, deliver")
 			})
 		})
 	}
 }
 
-// The step begins while the hold is stored, and the commit of that begin is refused.
+// The step begins while the hold is stored, and the commit of that begin is refused. It makes no attempt, so new code may replace it.
 func TestStepBeginsDuringHold(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		d := new(diary)
@@ -177,7 +187,7 @@ func TestStepBeginsDuringHold(t *testing.T) {
 		var isDeployed atomic.Bool
 		c, pid := startOne(t, func(p *process) error {
 			<-goesOn
-			if isDeployed.Load() && p.IsNew("provider") {
+			if isDeployed.Load() {
 				return d.step(p, "other charge", 0)
 			}
 			return d.charge(p)
@@ -186,22 +196,22 @@ func TestStepBeginsDuringHold(t *testing.T) {
 		store.isArmed.Store(true)
 		time.AfterFunc(time.Millisecond, func() { close(goesOn) })
 		whileHeld(t, c, orders, pid.Key(), func() {
-			d.want(t, 0, "charge")
+			d.want(t, 0, "")
 			isDeployed.Store(true)
 		})
-		d.want(t, 2*time.Minute, "charge")
+		d.want(t, 2*time.Minute, "other charge")
 		if store.isArmed.Load() {
 			t.Error("no commit has failed")
 		}
 	})
 }
 
-func TestDeferredStepAfterHold(t *testing.T) {
+func TestCompensationOfBranchAfterHold(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
 		c, pid := startOne(t, func(p *process) error {
 			return cajun.All(p, "all", 0, func(p *process) error {
-				defer func() { _ = d.step(p, "close", 0) }()
+				d.undo(p, "close")
 				return d.charge(p)
 			})
 		}, mode)
@@ -250,8 +260,7 @@ type queuedOrder struct {
 
 func (o queuedOrder) Fulfil(ctx context.Context, n *wrappedInt) error { return o.send(ctx, o.Pid, n) }
 
-// The queue closes while the first step runs, so the process is not due after the crash. With a rate, the step has stored nothing, and only
-// the owner after the crash knows that it may have run.
+// The queue closes while the first step runs, so the process is not due after the crash.
 func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 	for _, test := range []struct {
 		name             string
@@ -297,36 +306,6 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 				check(cajun.Unschedule(t.Context(), pid, "t"))
 				check(cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
 				d.want(t, 10*time.Minute, "charge, deliver")
-			})
-		})
-	}
-}
-
-// A commit before the first attempt would delay it, so that an outside service could see it in one period with the next ones.
-func TestFirstStepWithRateStoresNoBegin(t *testing.T) {
-	for name, panics := range map[string]bool{"in the first run": false, "in a run that replaces it": true} {
-		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				d := new(diary)
-				store := new(sources)
-				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
-				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 10, Per: time.Second}})
-				c := neutral.Start(t, 1, cajun.WithState(store.open()), cajun.WithProcessReplay(false),
-					cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
-						defer func() { _, _ = recover(), d.charge(p) }()
-						if panics {
-							panic("before the step")
-						}
-						return nil
-					})))
-				pid := queuedOrder{cajun.NewPid(c.Client(), kind, "a"), method.Send}
-				if err := cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "t", After: time.Second}); err != nil {
-					t.Fatal(err)
-				}
-				d.want(t, 2*time.Second, "charge")
-				if store.latest.Load() != 0 {
-					t.Error("the step is stored before its first attempt has ended")
-				}
 			})
 		})
 	}
@@ -381,18 +360,19 @@ func TestMoveAfterHoldWaitsForStep(t *testing.T) {
 	})
 }
 
-// A retry finds an inner step twice. That ends the run, and the next one follows at once.
-func TestRepeatedNameWaitsForStep(t *testing.T) {
+// A panic in another branch ends the run, and the next one would follow soon.
+func TestFailedRunWaitsForStep(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
 		s := newServices()
 		_, pid := startOne(t, func(p *process) error {
 			d.undo(p, "refund")
-			return together(func() error { return d.stubborn(p, time.Minute) }, func() error {
-				return p.Step("outer", func(context.Context, string) error {
-					_ = together(func() error { return s.note(p, "inner") })
-					return cajun.RetryIn(errBusy, 10*time.Second)
-				})
+			return cajun.All(p, "all", 0, func(p *process) error { return d.stubborn(p, time.Minute) }, func(p *process) error {
+				p.Sleep("moment", 10*time.Second)
+				if s.call("code", "") == 1 {
+					panic("a fault")
+				}
+				return nil
 			})
 		}, mode)
 		time.Sleep(20 * time.Second)

@@ -96,8 +96,10 @@ type orderPid struct{ cajun.Pid }
 
 func (p orderPid) Fulfil(ctx context.Context, n *wrappedInt) error { return fulfil.Send(ctx, p.Pid, n) }
 
-func host(f code) cajun.Option {
-	return cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, f), cajun.Handle(approve, (*order).Approve),
+func host(f code) cajun.Option { return hostMethod(fulfil, f) }
+
+func hostMethod(method *cajun.OneWay[*wrappedInt], f code) cajun.Option {
+	return cajun.HostWithState(orders, newOrder, cajun.HandleProcess(method, f), cajun.Handle(approve, (*order).Approve),
 		cajun.Handle(status, (*order).Status), cajun.Handle(remove, (*order).Remove),
 		cajun.Handle(signal, (*order).Signal), cajun.Handle(halt, (*order).Halt))
 }
@@ -279,6 +281,21 @@ func inBothModes(t *testing.T, test func(t *testing.T, mode cajun.Option)) {
 func crash(c *cajuntest.Cluster) {
 	c.Kill(0)
 	c.Restart(0)
+}
+
+
+// startDeploying starts a process of order 17 with version 0. deploy kills the node, and starts one that has a version and the same f.
+func startDeploying(t *testing.T, f func(*process) error, mode cajun.Option) (_ *cajuntest.Cluster, _ cajun.Pid, deploy func(version uint32)) {
+	t.Helper()
+	run := func(p *process, _ *wrappedInt) error { return f(p) }
+	c := neutral.Start(t, 0, mode)
+	node := c.Add(host(run))
+	pid := cajun.NewPid(c.Client(), orders, "17")
+	begin(t, pid, 1)
+	return c, pid, func(version uint32) {
+		c.Kill(node)
+		node = c.Add(hostMethod(cajun.NewOneWay[*wrappedInt](orders, "Fulfil", cajun.MethodOptions{Version: version}), run))
+	}
 }
 
 func answer(t *testing.T, pid cajun.Pid, yes bool) {
