@@ -57,8 +57,14 @@ func (a *activation) delete(ctx context.Context) *rpc.Failure {
 		} else if fail != nil {
 			return fail
 		}
+		isInArchive, fail := d.findArchivedCompensations()
+		if fail != nil {
+			t.retry(fail)
+			return fail
+		}
+
 		d.participant.Lock()
-		deletes, more, fail := d.tasks().MayDelete(t.call.storedTask, e.changes)
+		deletes, more, fail := d.tasks().MayDelete(t.call.storedTask, e.changes, isInArchive)
 		d.participant.Unlock()
 		if deletes {
 			e.deletion.wanted = true
@@ -87,6 +93,26 @@ func (d *durable) checkArchive() (*rpc.Failure, error) {
 		return nil, err
 	}
 	return rules.MayClear(size), nil
+}
+
+// findArchivedCompensations reports whether a dead letter that has left memory has yet to compensate. After a failure, the turn has to run again.
+func (d *durable) findArchivedCompensations() (bool, *rpc.Failure) {
+	d.participant.Lock()
+	mayHaveSome := d.journal.MayHaveArchivedProcesses()
+	d.participant.Unlock()
+	if !mayHaveSome {
+		return false, nil
+	}
+
+	a := d.activation
+	if err := d.settle(); err != nil { // so that the read sees all writes
+		return false, retryTransaction("an earlier turn of %s could not be stored", a.self.Kind())
+	}
+	found, err := d.journal.HasArchivedCompensations(a.shard.ctx)
+	if err != nil {
+		return false, a.unreadRows(err)
+	}
+	return found, nil
 }
 
 // Delete implements process.Actor.

@@ -20,7 +20,7 @@ func TestMethodsAssertLock(t *testing.T) {
 		t.Skip("this build has no assertions")
 	}
 	// These use only what never changes after the load.
-	needNoLock := []string{"Actor", "AssertLoadedUnder", "Failure", "FetchProcess", "Fits", "GuardWith", "IsForgotten",
+	needNoLock := []string{"Actor", "AssertLoadedUnder", "Failure", "FetchProcess", "Fits", "GuardWith", "HasArchivedCompensations", "IsForgotten",
 		"Number", "OwnerOfReply", "ReadArchived", "ReadArchivedProcesses", "ReadRows"}
 	// These exist only in tests.
 	needNoLock = append(needNoLock, "ExpireAfter", "IsSmall", "KeepPast", "Ticks", "WakeFor")

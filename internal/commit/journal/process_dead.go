@@ -97,6 +97,22 @@ func (a *Actor) ReadArchivedProcesses(ctx context.Context, after uint64) (found 
 	return found, numberInName(end.Name[len(deadRow):]), nil
 }
 
+// HasArchivedCompensations reads the archive until it finds a process that must compensate. Store all turns before. It may be called beside
+// the other methods.
+func (a *Actor) HasArchivedCompensations(ctx context.Context) (bool, error) {
+	for after := uint64(0); after != math.MaxUint64; {
+		found, last, err := a.ReadArchivedProcesses(ctx, after)
+		if err != nil {
+			return false, err
+		}
+		if slices.ContainsFunc(found, MustCompensate) {
+			return true, nil
+		}
+		after = last
+	}
+	return false, nil
+}
+
 // ReplaceArchived changes a process from ReadArchivedProcesses, which stays in the archive. It modifies the row.
 func ReplaceArchived(row *statev1.StoredTask) Change {
 	c := PutDead(row.GetSequence(), row)
