@@ -89,7 +89,7 @@ func (r *Run) replaceSteps(old, log map[string]*statev1.Step) error {
 		}
 	}
 
-	writes := plan.Writes(number)
+	writes := plan.Writes(r.Process.Processes, r.Process.Key, number)
 	if len(writes) == 0 {
 		writes = append(writes, nil)
 	}

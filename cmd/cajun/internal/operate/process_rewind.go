@@ -27,8 +27,10 @@ No compensation runs for the dropped steps. Reverse the effects of Turns and Awa
 those of Steps that the code will not reach again. Do not reverse a Step that runs again: it has the
 same idempotency key, so the external service may return its earlier answer without a new effect.
 
-The command is refused if a compensation may have undone a step that would count as done, if a
-dropped step still waits for a child, or if the workflow goes on before you confirm.`,
+A child that a dropped Await still waits for is cancelled, and runs its own compensations.
+
+The command is refused if a compensation may have undone a step that would count as done, or if
+the workflow goes on before you confirm.`,
 		Example: "  cajun processes rewind Order/17 Fulfil charge",
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 3 {
@@ -91,6 +93,9 @@ func repeatedEffect(s *adminv1.ProcessStep) string {
 		}
 		return "it runs; it has changed nothing so far"
 	case adminv1.ProcessStep_TYPE_CALL:
+		if s.GetChild() != nil && s.GetEnded() == nil {
+			return "it starts another child; the present one is cancelled now, and runs its compensations"
+		}
 		if s.GetChild() != nil {
 			return "it starts another child, whose effects repeat with new idempotency keys"
 		}
