@@ -199,7 +199,7 @@ func (d *driver) giveResults() error {
 		d.log.rows[s.Name] = s.result
 		s.work().value = s.Value
 
-		if err := d.pass.End(s.of, s.result, s.isStored); err != nil {
+		if err := d.endInScript(s); err != nil {
 			return err
 		}
 		d.takeChanged()

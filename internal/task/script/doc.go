@@ -14,7 +14,8 @@
 //  3. Only the method, its branches and its compensations begin steps. A step in another goroutine, inside of a step, or in a deferred
 //     function of code that is cancelled or panics is a Misuse (code.go).
 //  4. A cancelled branch begins no step. Its open step ends without a result, unless the caller of End gives it one, because its effect is
-//     certain. Then the compensations of the branch run, the latest one first. Nothing cancels them (group.go).
+//     certain. Then the compensations of the branch run, the latest one first. Nothing cancels them (group.go). A loser of First gets
+//     such a result only if it then adds a compensation (loser.go).
 //
 // # Invariants
 //

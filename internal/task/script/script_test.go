@@ -270,6 +270,47 @@ func TestLostBranchGetsCertainResult(t *testing.T) {
 	p.wantOpen("undo b")
 }
 
+func TestLoserIsTriedAndWithheld(t *testing.T) {
+	code := func(p *play) error {
+		_, _ = p.Group("first", statev1.Step_KIND_FIRST, 0, []Code{p.branch("a"), p.branch("b", "never"), func() error {
+			defer p.Compensate(p.branch("undo c"))
+			return p.steps("c")
+		}, func() error {
+			_ = p.steps("d")
+			p.Compensate(p.branch("undo d"))
+			return nil
+		}})
+		return p.steps("next")
+	}
+	p := start(t, code)
+	p.finishSteps(succeed, "a")
+	p.finishSteps(cut, "c")
+	p.finishSteps(succeed, "undo c")
+	result := func(name string) *statev1.Step {
+		row := proto.CloneOf(p.rows[name])
+		row.EndedNanos = 2
+		return row
+	}
+	for name, want := range map[string]bool{"b": false, "d": true} {
+		trial, err := replay(t, p.rows, code)
+		p.must(err)
+		if compensates, err := trial.Try(trial.Find(name), result(name)); err != nil || compensates != want || len(trial.written) > 0 {
+			t.Errorf("the trial of %q answers %v, %v, and has written %v", name, compensates, err, trial.written)
+		}
+	}
+
+	p.must(p.Withhold(p.Find("b"), result("b")))
+	again, err := replay(t, p.rows, code)
+	p.must(err)
+	if slices.Contains(p.trace, "b") || !slices.Equal(again.trace, p.trace) {
+		t.Errorf("the code has done %q, and its replay %q", p.trace, again.trace)
+	}
+	// A node that knows no withheld results reads these two fields. It must neither replay the step, nor run it again after a Resend.
+	if row := p.rows["b"]; row.GetCompensations() < 1<<31 || row.GetIsCancelled() {
+		t.Errorf("the row is %v", row)
+	}
+}
+
 func TestCancellationAfterContinue(t *testing.T) {
 	p := start(t, func(p *play) error {
 		p.Compensate(p.branch("undo"))
@@ -419,6 +460,10 @@ func TestReplayRepeatsRandomRuns(t *testing.T) {
 				p.must(p.Cancel())
 			case s.IsLost() && n < 20:
 				p.finishSteps(cut, s.Name)
+			case s.HasLostFirst() && n < 25:
+				row := proto.CloneOf(s.Row)
+				row.EndedNanos = 2
+				p.must(p.Withhold(s, row))
 			case n < 4:
 				p.finishSteps(decline, s.Name)
 			default:
