@@ -103,6 +103,13 @@ groups:
         annotations:
           summary: "Messages or timers of {{ $labels.cajun_kind }} fail again and again."
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajundeadletters
+      - alert: CajunWorkFailing
+        expr: sum by (job, cajun_kind) (max_over_time(cajun_work_failing[2m])) > 0 # it stays on while the actor moves
+        for: 0m
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages, timers, queue elements or workflows of {{ $labels.cajun_kind }} keep failing."
+          runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunworkfailing
       - alert: CajunQueueBlocked
         expr: sum by (job, rpc_method) (cajun_queue_blocked) > 0
         for: 5m

@@ -38,8 +38,9 @@ type durable struct {
 	deletes bool
 	// isShared is true if a turn or a hook has left memory in two places of the state. See endSharing.
 	isShared bool
-	// mayFail is true if the handler of a stored task may have failed. participant guards it.
-	mayFail bool
+	// mayFail is true if the handler of a stored task may have failed. isFailing is true if one has failed, or if the shard
+	// lists one. participant guards both.
+	mayFail, isFailing bool
 	// areWaitsSettled is false while the state may have ended waits whose results are not stored. See settleWaits.
 	areWaitsSettled bool
 	// expectsEntries is true if a process has begun early, until the actor has no more work. See closeGroup.

@@ -57,7 +57,7 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 	if err != nil {
 		a.endContext(endNotActivated)
 		a.dropMemory()
-		return notActivated(a.self.Kind(), err)
+		return a.constructionFailure(c, err)
 	}
 
 	a.setInstance(actor)
@@ -67,13 +67,25 @@ func (a *activation) construct(state proto.Message, mode hookEffects, c *call) *
 		if a.shard.ctx.Err() != nil {
 			return a.shard.notOwner() // the next owner activates the actor
 		}
-		return notActivated(a.self.Kind(), err)
+		return a.constructionFailure(c, err)
 	}
 	if a.actor == nil {
 		a.dropMemory()
 		return notActivated(a.self.Kind(), errors.New("a condition of a process was abandoned, or has replaced the state"))
 	}
 	return nil
+}
+
+// constructionFailure returns the failure of c, which may be nil, after the constructor or OnActivate has failed.
+func (a *activation) constructionFailure(c *call, err error) *rpc.Failure {
+	fail := notActivated(a.self.Kind(), err)
+	code, isAbandoned := err.(*abandonedCode) // a wrapped one is that of an actor which the hook has called
+	isStoredWork := c != nil && (c.durableOneWay() || c.origin == originProcess)
+	if isAbandoned && isStoredWork {
+		fail = c.abandonedAttempt(fail, code.guard)
+		fail.NotActivated = true
+	}
+	return fail
 }
 
 // prepareInstance notes where a new instance keeps its state, and runs OnActivate.
@@ -108,8 +120,10 @@ func (a *activation) activationPanicked(recovered any) *rpc.Failure {
 	a.shard.node.Logger.Error("an actor panicked while it was activated", a.logFields("panic", p, "stack", stack)...)
 	a.endContext(endPanicked)
 	a.dropMemory()
-	return rpc.Refuse(connect.CodeInternal, "%s panicked while it was activated; its stack is in the log of node %s",
+	fail := rpc.Refuse(connect.CodeInternal, "%s panicked while it was activated; its stack is in the log of node %s",
 		a.self.Kind(), a.shard.node.Node)
+	fail.NotActivated = true
+	return fail
 }
 
 // deactivate runs OnPassivate and removes the instance of the actor.

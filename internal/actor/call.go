@@ -123,6 +123,8 @@ type callExtras struct {
 	awaited bool
 	// isOwn is true if the actor has sent that message itself. See effects.sendsToItself.
 	isOwn bool
+	// skipsActivation is that of process.TurnWork.
+	skipsActivation bool
 	// origin is what the turn runs for. storedTask names the message or timer.
 	origin     origin
 	storedTask storedtask.Attempt

@@ -58,6 +58,7 @@ func notActivated(kind string, err error) *rpc.Failure {
 	f := rpc.HandlerError(err)
 	f.Message = fmt.Sprintf("%s could not be activated: %s", kind, f.Message)
 	f.Outcome = guarantee.NotExecuted
+	f.NotActivated = true
 	if f.IsTimeoutOrCancel() || f.Code == connect.CodeResourceExhausted {
 		f.Code = connect.CodeUnavailable
 	}

@@ -2,10 +2,10 @@ package actor
 
 import (
 	"cmp"
-	"runtime"
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/goroutines"
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
@@ -48,13 +48,8 @@ func (g *guard) isAbandoned() bool { return g.state.Load() < guardIdle }
 
 func (g *guard) isAbandonedByOperator() bool { return g.state.Load() == guardAbandonedByOperator }
 
-// run calls f. Stack traces show the address of g in this frame, which identifies the goroutine. See stackOf.
-//
-//go:noinline
-func (g *guard) run(f func()) {
-	f()
-	runtime.KeepAlive(g) // a trace shows only the arguments that are live
-}
+// run calls f, with g as the mark of the goroutine.
+func (g *guard) run(f func()) { goroutines.RunMarked(g, f) }
 
 // runningCode is code of the program that blocks an actor now.
 type runningCode struct {

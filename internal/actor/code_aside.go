@@ -99,13 +99,23 @@ func (a *activation) runAside(r *asideRun, f func()) *rpc.Failure {
 	return nil
 }
 
+// abandonedCode is the error of a hook or constructor that is abandoned.
+type abandonedCode struct {
+	error
+	guard *guard
+}
+
+// Unwrap returns the error.
+func (e *abandonedCode) Unwrap() error { return e.error }
+
 // callHook calls a hook with the context that runHook has made.
 func (a *activation) callHook(ctx context.Context, name string, hook func(context.Context) error) error {
 	t := TurnFrom(ctx)
 	var err error
-	fail := a.runAside(&asideRun{name: name, turn: t, deadline: t.deadline}, func() { err = hook(ctx) })
+	run := &asideRun{name: name, turn: t, deadline: t.deadline}
+	fail := a.runAside(run, func() { err = hook(ctx) })
 	if fail != nil {
-		return fail.Err()
+		return &abandonedCode{fail.Err(), run.guard}
 	}
 	return err
 }
@@ -118,7 +128,7 @@ func (a *activation) callConstructor(state proto.Message) (any, error) {
 	run := &asideRun{name: "the constructor", deadline: time.Now().Add(a.shard.node.CallTimeout)}
 	fail := a.runAside(run, func() { instance, err = a.shard.kind.spawn(self, state) })
 	if fail != nil {
-		return nil, fail.Err()
+		return nil, &abandonedCode{fail.Err(), run.guard}
 	}
 	return instance, err
 }

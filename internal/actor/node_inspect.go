@@ -131,7 +131,10 @@ func (in Inspector) Calls(id state.Actor) []PastCall {
 // failed.
 func (in Inspector) Failing(yield func(outbox.Failing) bool) {
 	for s := range in.shards {
-		for _, f := range append(s.failing.All(), s.outbox.Failing()...) {
+		for _, f := range s.allFailing() {
+			if f.IsDead { // these have their own list and warnings
+				continue
+			}
 			if !yield(f) {
 				return
 			}
@@ -165,7 +168,7 @@ func (in Inspector) RecallFailing(ctx context.Context, r *Recalled) (isComplete 
 		}
 		for _, s := range shards {
 			if listed[s.id.Number] {
-				if err := s.recallFailing(ctx); err != nil && !s.IsGone() {
+				if err := s.recallFailing(ctx, waitsForTime); err != nil && !s.IsGone() {
 					return false
 				}
 			}
@@ -195,10 +198,16 @@ func (in Inspector) shardsWithProcesses(ctx context.Context, h *Hosted, identity
 	}
 }
 
-// recallFailing notes the failing tasks of the actors that wait for a time.
-func (s *Shard) recallFailing(ctx context.Context) error {
+// waitsForTime reports whether an actor with this agenda is only loaded when its work is due.
+func waitsForTime(a state.Agenda) bool { return a.Due > journal.AtOnce && !journal.IsUpkeep(a) }
+
+// waitsWithTrouble is waitsForTime for the actors whose agenda tells that they may have failing tasks. Older agendas do not tell that.
+func waitsWithTrouble(a state.Agenda) bool { return waitsForTime(a) && journal.MayHaveTrouble(a) }
+
+// recallFailing notes the failing tasks of the actors with some agendas.
+func (s *Shard) recallFailing(ctx context.Context, isWanted func(state.Agenda) bool) error {
 	for e, err := range s.storedAgenda {
-		if err == nil && e.Agenda.Due > journal.AtOnce && !journal.IsUpkeep(e.Agenda) {
+		if err == nil && isWanted(e.Agenda) {
 			err = s.recallFailingOf(ctx, e.Key)
 		}
 		if err != nil && !errors.Is(err, journal.ErrCorrupt) {

@@ -144,7 +144,7 @@ var (
 // observeGauges registers the values that are read from the actors.
 func (n *node) observeGauges() {
 	n.observeQueues()
-	n.observeStopped()
+	n.observeFailing()
 	n.Metrics.Observe([]*telemetry.Metric{&actorsInMemory, &shardsServed, &callsWaiting, &longestWait, &undelivered,
 		&scheduled, &overdue, &oldestUnstored, &streamsSent, &memoryLimit, &memoryUsed, &rowCache, &rowReads}, func(yield func(telemetry.Sample)) {
 		for _, h := range n.Kinds {

@@ -1,14 +1,13 @@
 package actor
 
 import (
-	"bytes"
-	"fmt"
 	"maps"
 	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/goroutines"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -33,8 +32,6 @@ const (
 
 	// A stack dump stops all goroutines, for a time that grows with their number. So does the pause after it.
 	minDumpPause, dumpPausePerGoroutine = 10 * time.Second, 5 * time.Millisecond
-	// maxDumped is the number of goroutines above which the node makes no dump. dumpBytes is the room for each one.
-	maxDumped, dumpBytes = 20_000, 4 << 10
 )
 
 // watchdog is what a node knows about code that is late.
@@ -42,7 +39,7 @@ type watchdog struct {
 	started time.Time
 	// abandoned counts the abandoned goroutines that have not ended.
 	abandoned atomic.Int64
-	attempts  abandonedAttempts
+	untold    untoldFailures
 	// dropped has as keys the shards that the node no longer serves, as long as their actors run.
 	dropped sync.Map
 
@@ -61,11 +58,13 @@ func (w *watchdog) stamp(t time.Time) int64 { return max(1, int64(t.Sub(w.starte
 
 func (w *watchdog) timeOf(stamp int64) time.Time { return w.started.Add(time.Duration(stamp)) }
 
-// watchCode scans the running actors until the node stops, so that no turn needs a timer.
+// watchCode scans the running actors until the node stops, so that no turn needs a timer. Each scan also warns of failing work.
 func (sys *System) watchCode() {
+	warned := make(failingLog)
 	for pause := scanPause; sleep.For(sys.Context, pause); {
 		now := time.Now()
 		overdue := sys.overdueCode(now)
+		sys.warnOfFailing(warned, now)
 		pause = min(max(scanPause, scanShare*time.Since(now)), maxScanPause)
 
 		sys.watchdog.report(overdue, now)
@@ -187,12 +186,9 @@ func (w *watchdog) report(overdue []runningCode, now time.Time) {
 
 // warn logs one warning for each name, with the stack of one of its runs.
 func (w *watchdog) warn(unreported map[codeName][]runningCode, now time.Time) {
-	goroutines := runtime.NumGoroutine()
-	var dump []byte
-	if goroutines <= maxDumped {
-		dump = make([]byte, (goroutines+256)*dumpBytes)
-		dump = dump[:runtime.Stack(dump, true)]
-		w.nextDump = now.Add(max(minDumpPause, time.Duration(goroutines)*dumpPausePerGoroutine))
+	dump := goroutines.Dump()
+	if dump != nil {
+		w.nextDump = now.Add(max(minDumpPause, time.Duration(runtime.NumGoroutine())*dumpPausePerGoroutine))
 	}
 
 	for name, runs := range unreported {
@@ -208,17 +204,6 @@ func (w *watchdog) warn(unreported map[codeName][]runningCode, now time.Time) {
 		}
 		code.activation.logger().Warn("code still runs after its deadline, and blocks its actor until it returns or is abandoned: "+stuckAdvice,
 			fields("code", code.name, "late", now.Sub(code.deadline).Round(time.Second), "abandoned_in",
-				max(0, code.limit.Sub(now)).Round(time.Second), "actors", len(runs), "stack", stackOf(code.guard, dump))...)
+				max(0, code.limit.Sub(now)).Round(time.Second), "actors", len(runs), "stack", goroutines.StackOf(code.guard, dump))...)
 	}
-}
-
-// stackOf returns the stack of the goroutine in a dump that is inside of g.run.
-func stackOf(g *guard, dump []byte) string {
-	frame := fmt.Appendf(nil, "/actor.(*guard).run(%p,", g)
-	for stack := range bytes.SplitSeq(dump, []byte("\n\n")) {
-		if bytes.Contains(stack, frame) {
-			return string(stack)
-		}
-	}
-	return "not available, because the code has just returned, or the program has too many goroutines: take a goroutine profile"
 }

@@ -52,19 +52,25 @@ func (n *node) barrierOf(k *Hosted, id state.Shard) *process.Barrier {
 	return b.(*process.Barrier)
 }
 
-// takeOver continues the work of earlier owners, and then starts the outbox.
+// takeOver continues the work of earlier owners, and then starts the outbox. Failing work is reported before its next attempt.
 func (s *Shard) takeOver() {
+	hasTrouble := false
 	if !s.node.agendas.IsEmpty(s.ctx, s.id) {
-		s.resumeAgenda()
+		hasTrouble = s.resumeAgenda()
 	}
 	if s.ctx.Err() == nil {
 		s.outbox.Start()
 	}
+	if hasTrouble {
+		s.node.Tasks.Go(func() {
+			_ = s.recallFailing(s.ctx, waitsWithTrouble) // after an error, each actor reports its work at the next attempt
+		})
+	}
 }
 
 // resumeAgenda puts the stored timers into the shard's agenda, and loads every actor with messages. It returns early only if the
-// ownership has ended.
-func (s *Shard) resumeAgenda() {
+// ownership has ended. hasTrouble is true if actors that it has not loaded may have failing tasks.
+func (s *Shard) resumeAgenda() (hasTrouble bool) {
 	var loading sync.WaitGroup
 	attempts := 0
 	task := stall.Task{Work: stall.Timers, Subject: s.kind.Spec().Name, Part: s}
@@ -76,25 +82,27 @@ func (s *Shard) resumeAgenda() {
 		}
 		switch {
 		case s.ctx.Err() != nil:
-			return // the ownership has ended, so an error is expected
+			return false // the ownership has ended, so an error is expected
 		case err != nil:
 			s.node.Logger.Warn("the agenda of a shard cannot be read; trying again",
 				"kind", s.id.Kind, "shard", s.id.Number, "epoch", s.epoch, "error", err)
 			attempts++
 			if !recoveryBackoff.Wait(s.ctx, attempts) {
-				return
+				return false
 			}
 		case e.Agenda.Due == journal.AtOnce || e.Agenda.Dead > 0:
 			if !s.node.loads.Take(s.ctx) {
-				return
+				return false
 			}
 			loading.Add(1)
 			s.WakeInSlot(e.Key, loading.Done)
 		case e.Agenda.Due != 0 && !journal.IsUpkeep(e.Agenda):
 			s.agenda.Advance(e.Key, e.Agenda.Due*1e6)
+			hasTrouble = hasTrouble || waitsWithTrouble(e.Agenda)
 		}
 	}
 	loading.Wait()
+	return hasTrouble
 }
 
 // drain prepares the shard for its next owner. It refuses new calls, buffers one-way calls, waits for running turns and

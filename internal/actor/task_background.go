@@ -171,6 +171,12 @@ func (a *activation) runBackground() {
 // the actor has just got room for its instance.
 func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 	d := a.durable
+	d.participant.Lock()
+	if d.isFailing { // the actor may never run out of tasks
+		d.noteFailing()
+	}
+	d.participant.Unlock()
+
 	if d.hold.Load().GetUnpacking() != nil {
 		d.unpackInBackground()
 		return
@@ -236,8 +242,9 @@ func (a *activation) runNextTask(entry **admission.Entry, hasRoom bool) {
 
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if d.mayFail {
-		d.mayFail = a.shard.failing.Set(a.self.key, d.journal, a.shard.node.Clock)
+	if d.mayFail || d.isFailing || d.journal.Counts().DeadInInbox > 0 {
+		d.noteFailing()
+		d.mayFail = false
 	}
 	nextProcess := d.startProcesses(now)
 	next = d.planNext(next, nextProcess)

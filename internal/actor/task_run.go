@@ -134,7 +134,7 @@ func (d *durable) changesAfterSuccess(c *call) []journal.Change {
 func (d *durable) changesAfterFailure(c *call, fail *attempt.Failure) []journal.Change {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	d.mayFail = true
+	d.isFailing = true
 	d.noteFailure(c, fail)
 	return d.tasks().AfterFailure(c.storedTask, fail)
 }
@@ -199,12 +199,7 @@ func (a *activation) taskFailed(c *call, fail *rpc.Failure) bool {
 	if needsMemory {
 		failed.WaitForMemory()
 	}
-	failed.IsFinal = fail.IsAbandonedForGood() || (c.origin == originElement && process.IsFinal(fail.Cause))
-	failed.PausesTimer = fail.IsAbandonedForGood() && c.origin == originTimer && c.storedTask.Next != 0
-	if failed.PausesTimer {
-		a.logger().Warn(`a periodic timer is paused, because its handler was abandoned: "cajun waiting" shows the timer, and `+
-			`"cajun timers resume KIND/KEY NAME" resumes it`, c.logFields()...)
-	}
+	failed.IsFinal = failed.IsFinal || (c.origin == originElement && process.IsFinal(fail.Cause))
 	changes := a.durable.changesAfterFailure(c, failed)
 	a.durable.submitUpkeep(changes...)
 	return true

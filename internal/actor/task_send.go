@@ -246,6 +246,7 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 	}
 	failed := attempt.FailureOf(fail, timeout)
 	failed.IsFinal = latest.IsAbandonedForGood()
+	failed.Abandoned = latest.IsAbandonedAttempt()
 	return failed
 }
 

@@ -99,6 +99,10 @@ func (c *call) prepareHandler() *rpc.Failure {
 	if c.sort() == previewTurn && c.cannotUndo() {
 		return c.refuseUnstored()
 	}
+	if c.skipsActivation && a.actor == nil {
+		c.durable = a.durable
+		return nil
+	}
 	if fail := a.ready(c); fail != nil {
 		return fail
 	}
@@ -188,8 +192,8 @@ func (c *call) execute(clock *turnClock) rpc.Result {
 // conclude is the part of execute after the turn. wasActive is true if the actor had an instance before the turn.
 func (c *call) conclude(r rpc.Result, began time.Time, wasActive bool, clock *turnClock) rpc.Result {
 	a := c.activation
-	if c.durableOneWay() {
-		r.Fail = c.countAttempt(r.Fail)
+	if r.Fail != nil && c.durableOneWay() && c.guard.isAbandoned() {
+		r.Fail = c.abandonedAttempt(r.Fail, &c.guard)
 	}
 	if c.isStorer {
 		r = c.storeRead(r)

@@ -16,6 +16,7 @@ tests:
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_handlers_abandoned_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0+1x40'}
+      - {series: 'cajun_work_failing{job="c",instance="a",cajun_kind="k"}', values: '0x29 1x10'} # it fires at once
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '1x27 0x13'}
       - {series: 'cajun_queue_blocked{job="c",instance="b",rpc_method="k/M"}', values: '0x27 1x13'} # the actor moves
       - {series: 'cajun_processes_stopped{job="c",instance="a",cajun_kind="k"}', values: '2x26 0x14'}
@@ -58,6 +59,7 @@ tests:
           - {labels: '{alertname="CajunHandlerPanics"}', value: 1}
           - {labels: '{alertname="CajunHandlersAbandoned"}', value: 1}
           - {labels: '{alertname="CajunDeadLetters"}', value: 1}
+          - {labels: '{alertname="CajunWorkFailing"}', value: 1}
           - {labels: '{alertname="CajunQueueBlocked"}', value: 1}
           - {labels: '{alertname="CajunWorkflowsStopped"}', value: 1}
           - {labels: '{alertname="CajunUnserved"}', value: 1}
@@ -81,6 +83,7 @@ tests:
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_handlers_abandoned_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_dead_letters_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
+      - {series: 'cajun_work_failing{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_queue_blocked{job="c",instance="a",rpc_method="k/M"}', values: '0x40'}
       - {series: 'cajun_processes_stopped{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_unserved{job="c",instance="a",cajun_kind="k"}', values: '0x40'}

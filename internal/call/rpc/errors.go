@@ -97,6 +97,8 @@ type Failure struct {
 	Final bool
 	// MethodMissing is true if the actor's node does not have the method, but other nodes do.
 	MethodMissing bool
+	// NotActivated is true if the constructor or OnActivate has failed. It is not sent to other nodes.
+	NotActivated bool
 	// Interrupted is true if the caller has stopped waiting.
 	Interrupted bool
 	// Redirect names the owner of the shard if the receiver does not own it.

@@ -14,7 +14,7 @@ import (
 //	AtOnce                  the next owner loads the actor
 //	odd                     only upkeep is due, and the periodic search starts it
 //	a multiple of 4         the actor is woken at that time
-//	even, and no multiple   the same, and it may have a paused timer
+//	even, and no multiple   the same, and it may have a paused timer or a failing task
 
 // AtOnce is the due time in the agenda of an actor with stored messages.
 const AtOnce = 1
@@ -28,23 +28,23 @@ func upkeepDue(at int64, d time.Duration) int64 {
 // IsUpkeep reports whether an actor is due only because its lifetime ends, or that of its keys.
 func IsUpkeep(a state.Agenda) bool { return a.Due > AtOnce && a.Due%2 == 1 }
 
-// MayHavePaused reports whether an actor with this agenda may have a paused timer.
-func MayHavePaused(a state.Agenda) bool { return a.Due == AtOnce || a.Due%4 == 2 }
+// MayHaveTrouble reports whether an actor with this agenda may have a paused timer or a failing task.
+func MayHaveTrouble(a state.Agenda) bool { return a.Due == AtOnce || a.Due%4 == 2 }
 
 // wakeBefore and wakeAfter return the due time at which an actor is woken next to a time in milliseconds.
 func wakeBefore(millis int64) int64 { return max(millis&^3, 4) }
 func wakeAfter(millis int64) int64  { return (millis + 3) &^ 3 }
 
-// pausedMark is added to such a time for an actor that may have a paused timer.
-const pausedMark = 2
+// troubleMark is added to such a time for an actor that may have a paused timer or a failing task.
+const troubleMark = 2
 
 // sooner returns an agenda that also lists a due time, unless that is 0.
 func sooner(a state.Agenda, due int64) state.Agenda {
 	if a.Due == heldDue { // otherwise operators would not find the actor
 		return a
 	}
-	if due != 0 && MayHavePaused(a) {
-		due += pausedMark
+	if due != 0 && MayHaveTrouble(a) {
+		due += troubleMark
 	}
 	if due != 0 && (a.Due == 0 || due < a.Due) {
 		a.Due = due
@@ -69,8 +69,8 @@ func (it *items) agenda() (a state.Agenda) {
 			a = sooner(a, wakeBefore(next/1e6))
 		}
 	}
-	if it.paused > 0 {
-		a.Due -= pausedMark
+	if it.paused > 0 || (len(it.failing) > 0 && a.Due != 0) {
+		a.Due -= troubleMark
 	}
 	return a
 }

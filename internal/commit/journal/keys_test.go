@@ -327,7 +327,7 @@ func TestSweepBesideTimers(t *testing.T) {
 		}
 		b.addKeys(a, "k", 1, "x")
 		due := b.due("a")
-		if _, needsWake := a.SweepDue(); !needsWake || journal.IsUpkeep(due) || !journal.MayHavePaused(due) || time.Until(time.UnixMilli(due.Due)) > 27*time.Hour {
+		if _, needsWake := a.SweepDue(); !needsWake || journal.IsUpkeep(due) || !journal.MayHaveTrouble(due) || time.Until(time.UnixMilli(due.Due)) > 27*time.Hour {
 			t.Errorf("the agenda is %v", due)
 		}
 	})

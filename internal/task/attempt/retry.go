@@ -8,6 +8,7 @@ package attempt
 
 import (
 	"cmp"
+	"fmt"
 	"math/rand/v2"
 	"strings"
 	"time"
@@ -29,6 +30,9 @@ const (
 	// the first attempt. Time in which the receiver could not handle messages does not count.
 	maxQueuedAttempts = 10
 	maxQueuedTime     = time.Minute
+	// maxAbandoned is the number of abandoned attempts after which work is given up, whatever its retry policy says. Each of them
+	// blocks its actor for minutes, and leaves a goroutine behind.
+	maxAbandoned = 3
 	// MaxReason bounds the stored text of a failure, in bytes.
 	MaxReason = 1 << 10
 )
@@ -53,6 +57,8 @@ type Failure struct {
 	Timeout time.Duration
 	// Crashed is true if the node has crashed during the attempt. See Crash.
 	Crashed bool
+	// Abandoned is true if code of the attempt has not returned after its deadline. That can also be the constructor or OnActivate.
+	Abandoned bool
 	// IsExtra is true for the extra attempt of a dead letter. See Order.
 	IsExtra bool
 	// Unmarked is true if no attempt was made, because of Delivery.NeedsMark.
@@ -64,12 +70,20 @@ type Failure struct {
 	PausesQueue bool
 	// Waits is true if the message has not failed, but has to wait: its queue or a memory is full, or the queue pauses. It is tried again after Pause.
 	Waits bool
-	// IsFinal gives the message up. PausesTimer also pauses the periodic timer that has made it, until an operator resumes that.
-	IsFinal, PausesTimer bool
+	// IsFinal gives the message up.
+	IsFinal bool
 	// The following fields are only for the elements of queues. Blocks is true for strict order, which has no RetryPeriod. Resumed is
 	// the time of Clock.Elapsed before which that period does not begin.
 	Blocks  bool
 	Resumed int64
+}
+
+// AlwaysCounts reports whether the failure also counts in an extra attempt.
+func (f *Failure) AlwaysCounts() bool { return f.Crashed || f.Abandoned || f.IsFinal }
+
+// EndsAbandoned reports whether the failure gives work up because its code hangs. t is the record with this failure.
+func (f *Failure) EndsAbandoned(t *statev1.RetryState) bool {
+	return f.Abandoned && (f.IsFinal || t.GetAbandoned() >= maxAbandoned)
 }
 
 // WaitForMemory keeps an attempt from counting whose code has called an actor that got no room in memory.
@@ -96,7 +110,7 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 // AddFailure returns the record t of a message's failed attempts with one more failure. It plans the next attempt,
 // or gives the message up.
 func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failure) *statev1.RetryState {
-	if f.IsExtra && !f.Crashed && !f.IsFinal {
+	if f.IsExtra && !f.AlwaysCounts() {
 		next := Unmarked(t)
 		next.Maybe = t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted
 		return next
@@ -117,10 +131,13 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failu
 	next := &statev1.RetryState{
 		Attempts: t.GetAttempts(), Reason: Shortened(f.Reason), Maybe: t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted,
 		FirstNanos: cmp.Or(t.GetFirstNanos(), clock.Elapsed()), HeldNanos: t.GetHeldNanos(),
-		Crashes: t.GetCrashes(), Outlasted: t.GetOutlasted(), Blocks: f.Blocks,
+		Crashes: t.GetCrashes(), Outlasted: t.GetOutlasted(), Abandoned: t.GetAbandoned(), Blocks: f.Blocks,
 	}
 	if f.Crashed {
 		next.Crashes++
+	}
+	if f.Abandoned {
+		next.Abandoned++
 	}
 	if f.Timeout > 0 {
 		next.Attempts++
@@ -134,6 +151,10 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failu
 	isOver := f.IsFinal || (policy.MaxAttempts > 0 && !policy.Allows(int(next.GetAttempts())+1)) || (hasPeriod && left <= 0)
 	if f.Crashed {
 		isOver = (isOver && next.GetCrashes() >= MinCrashes) || next.GetCrashes() >= MaxCrashes
+	}
+	if f.EndsAbandoned(next) && !f.IsFinal {
+		isOver = true
+		next.Reason = Shortened(fmt.Sprintf("given up after %d abandoned attempts: %s", next.GetAbandoned(), f.Reason))
 	}
 	if isOver {
 		return next
@@ -188,7 +209,8 @@ func After(clock Clock, row *statev1.StoredTask, f *Failure) (*statev1.StoredTas
 
 // FailureOf returns the part of a call's failure that is stored with its message. timeout is Failure.Timeout.
 func FailureOf(f *rpc.Failure, timeout time.Duration) *Failure {
-	failed := &Failure{Reason: f.Message, Outcome: f.Outcome, Timeout: timeout, Waits: f.IsQueueFull()}
+	failed := &Failure{Reason: f.Message, Outcome: f.Outcome, Timeout: timeout, Waits: f.IsQueueFull(),
+		Abandoned: f.IsAbandonedAttempt(), IsFinal: f.IsAbandonedForGood()}
 	failed.Pause, failed.PausesQueue = f.NamedPause()
 	return failed
 }

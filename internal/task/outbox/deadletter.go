@@ -97,7 +97,7 @@ func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 	o.mu.Unlock()
 
 	isUnchanged := failure != nil && !isCounted && proto.Equal(row.GetRetry(), e.deadLetter.GetRetry())
-	if failure != nil && (isCounted || failure.Crashed || failure.IsFinal) {
+	if failure != nil && (isCounted || failure.AlwaysCounts()) {
 		o.logDeadLetter(row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
 	}
 	if !isUnchanged {
@@ -150,10 +150,20 @@ func (o *Outbox) about(m *statev1.Message, callID string, others ...any) []any {
 	return append(all, others...)
 }
 
-// LogDeadLetter is logDeadLetter for a task that an actor of the shard runs itself. It logs the call ID without the actor's key,
-// because keys can be personal data.
+// withoutKey returns the call ID of a task that an actor of the shard runs itself, without the actor's key. Keys can be personal data.
+func (o *Outbox) withoutKey(m *statev1.Message, callID string) string {
+	return strings.TrimPrefix(callID, o.ID.Kind+"/"+m.GetKey()+"/")
+}
+
+// LogPausedTimer logs that a periodic timer is paused after its call with this ID.
+func (o *Outbox) LogPausedTimer(m *statev1.Message, callID string) {
+	o.Logger.Warn(`a periodic timer is paused, because its handler was abandoned: "cajun waiting" shows the timer, and `+
+		`"cajun timers resume KIND/KEY NAME" resumes it`, o.about(m, o.withoutKey(m, callID))...)
+}
+
+// LogDeadLetter is logDeadLetter for a task that an actor of the shard runs itself.
 func (o *Outbox) LogDeadLetter(row *statev1.StoredTask, failures int) {
-	o.logDeadLetter(row, strings.TrimPrefix(row.GetCallId(), o.ID.Kind+"/"+row.GetMessage().GetKey()+"/"), failures)
+	o.logDeadLetter(row, o.withoutKey(row.GetMessage(), row.GetCallId()), failures)
 }
 
 // LogUnsent is logDeadLetter for messages that have become dead letters without an attempt.

@@ -8,6 +8,9 @@ import (
 	"github.com/cajun-go/cajun/internal/task/attempt"
 )
 
+// lastingTime is how long work fails until the log and the metrics show it. It leaves time for an alert within a minute.
+const lastingTime = 30 * time.Second
+
 // Failing describes the messages for one method of an actor whose latest attempt has failed. They are tried again.
 type Failing struct {
 	// Kind, Key and Method name the receiver.
@@ -18,9 +21,18 @@ type Failing struct {
 	Attempts int
 	// IsStopped is true for processes whose code differs from their log. That is no failure, so Attempts and Since are zero.
 	IsStopped bool
-	Reason    string
+	// IsDead is true for the dead letters of an actor that are retried. Only Count is set then.
+	IsDead bool
+	// AwaitsRoom is true for messages whose receiver has a full queue. That is no failure either.
+	AwaitsRoom bool
+	Reason     string
 	// Since is the time of the first failure. Next is the earliest time of the next attempt, or zero if it is unknown.
 	Since, Next time.Time
+}
+
+// IsLasting reports whether the work has been failing for so long that operators have to know.
+func (f Failing) IsLasting() bool {
+	return !f.IsStopped && !f.AwaitsRoom && time.Since(f.Since) >= lastingTime
 }
 
 // FailingTask returns the description of one message or timer.
@@ -63,6 +75,7 @@ func failingFirst(clock attempt.Clock, q *queue) (f Failing, fails bool) {
 	if f.Attempts == 0 { // no handler has run, because the message cannot be delivered
 		f.Reason = q.reason
 		f.Since = q.failedSince
+		f.AwaitsRoom = first.isRefusedForRoom
 	}
 	return f, f.Attempts > 0 || f.Reason != ""
 }

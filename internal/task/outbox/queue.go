@@ -85,6 +85,8 @@ type entry struct {
 	isExtra, isCounted bool
 	// lacksMethod is true if the latest attempt has found no node with the method.
 	lacksMethod bool
+	// isRefusedForRoom is true if it has found the receiver's queue full.
+	isRefusedForRoom bool
 	// repeat is true if the receiver may have handled the message.
 	repeat bool
 	// skipped is true if calls do not wait for the message, although it is not handled. Messages and broadcasts still do.
@@ -224,6 +226,7 @@ func (q *queue) deliver() {
 	failure := o.Shard.Send(d)
 	o.mu.Lock()
 	q.awaitsRoom = failure != nil && failure.Waits && !blocksMany
+	first.isRefusedForRoom = failure != nil && failure.Waits
 	first.lacksMethod = first.skipped && first.deadLetter != nil
 	first.skipped = first.skipped && failure != nil // a call must not pass until the next message is first
 	o.mu.Unlock()
@@ -262,6 +265,7 @@ func (q *queue) conclude(first *entry, failure *attempt.Failure) {
 	case failure.Timeout == 0 && !failure.Waits && !failure.IsFinal:
 		o.Logger.Log(context.Background(), logLevel(q.failures), "a message cannot be delivered; trying again",
 			o.about(first.message, o.callID(first.sequence), "attempts", q.failures, "error", failure.Reason)...)
+		q.undeliverable(failure.Reason)
 		q.unmark(first)
 		q.release(deliveryBackoff.Pause(q.failures))
 	default:
@@ -273,12 +277,28 @@ func (q *queue) conclude(first *entry, failure *attempt.Failure) {
 func (q *queue) failed(first *entry, reason string, skip bool) {
 	q.outbox.mu.Lock()
 	defer q.outbox.mu.Unlock()
+	q.setReason(reason)
+	first.skipped = skip
+	q.wakeCalls()
+}
+
+// undeliverable notes the reason of an attempt that has not even begun, for example because no node hosts the receiver.
+func (q *queue) undeliverable(reason string) {
+	q.outbox.mu.Lock()
+	defer q.outbox.mu.Unlock()
+	if q.reason == "" {
+		q.setReason(reason)
+	}
+}
+
+// setReason notes why the latest attempt has failed. o.mu is held.
+func (q *queue) setReason(reason string) {
+	invariant.Held(&q.outbox.mu)
+
 	if q.reason == "" {
 		q.failedSince = time.Now()
 	}
 	q.reason = reason
-	first.skipped = skip
-	q.wakeCalls()
 }
 
 // noteOutcome updates repeat after a failed attempt.

@@ -132,7 +132,7 @@ func (d *driver) look() error {
 		c := s.condition
 		var ended *statev1.Step
 		var value []byte
-		err := d.Commit(func(_ context.Context, a Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
+		err := d.commitLook(func(_ context.Context, a Actor, row *statev1.StoredTask) (_ []journal.Change, err error) {
 			ended = a.Step(d.Process.Number, s.Name)
 			if ended.GetEndedNanos() != 0 {
 				return nil, nil

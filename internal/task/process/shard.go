@@ -35,7 +35,11 @@ type TurnWork struct {
 	// Timeout replaces that of the method, unless it is 0.
 	Timeout time.Duration
 	Run     func(context.Context, Actor) error
+	// SkipsActivation lets the turn run without an instance if the actor has none.
+	SkipsActivation bool
 
+	// runsCode is true if Run needs the instance. Other turns only store something.
+	runsCode bool
 	// sharedRows is the argument of Run.InsistShared.
 	sharedRows int
 }
@@ -51,11 +55,10 @@ type Actor interface {
 	// Instance returns the value that the program has made for the actor.
 	Instance() any
 	// RunCode calls f, which runs code of the program. It returns an error if f is abandoned because it ignores its deadline. The turn
-	// has to run again then, and f may still set its variables. In that next turn, RunCode does not call f, and returns the failure of
-	// the abandoned attempt. That is a Mistake if the process is given up.
-	RunCode(id CodeID, f func()) error
+	// fails with an rpc.AbandonedAttempt then, and f may still set its variables.
+	RunCode(f func()) error
 	// Read calls f with the instance. It returns a Mistake if f changes the state, and undoes that. It also returns the errors of
-	// RunCode.
+	// RunCode. If f is abandoned in the turn of another call, it does not run until a turn of the process has got that error.
 	Read(id CodeID, f func(instance any)) error
 	// Process returns the row of a process, or nil after its end.
 	Process(number uint64) *statev1.StoredTask

@@ -95,7 +95,7 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 	m := row.GetMessage()
 	hasRoom := j.Counts().DeadInInbox < MaxInbox
 	fail.Timeout = cmp.Or(fail.Timeout, Timeout(m, r.CallTimeout))
-	if task.IsExtra && !fail.Crashed && !fail.IsFinal {
+	if task.IsExtra && !fail.AlwaysCounts() {
 		return r.afterExtraFailure(task, fail)
 	}
 	if row == front {
@@ -115,9 +115,20 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		}
 		return []journal.Change{journal.PutInbox(task.Inbox, next)}
 	}
+	return r.afterFailedTick(task, next, fail)
+}
+
+// afterFailedTick is AfterFailure for a timer. next is its row with the failure. A periodic timer whose code keeps hanging is paused,
+// until an operator resumes it.
+func (r Rules) afterFailedTick(task Attempt, next *statev1.StoredTask, fail *attempt.Failure) []journal.Change {
+	m := next.GetMessage()
+	t := next.GetRetry()
+	fate := attempt.FateOf(t)
+	pauses := fail.EndsAbandoned(t) && task.Next != 0
 	putTimer := func(row *statev1.StoredTask) journal.Change {
-		if fail.PausesTimer {
+		if pauses {
 			timer.Pause(row)
+			r.Outbox.LogPausedTimer(m, task.CallID)
 		}
 		return journal.PutTimer(task.Timer, row)
 	}
@@ -132,7 +143,11 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		return []journal.Change{putTimer(next)}
 	}
 	letter := &statev1.StoredTask{Message: m, Retry: t, Sender: task.CallID, CallId: task.CallID, DueNanos: task.Due, Ticks: task.Ticks}
-	return []journal.Change{putTimer(timer.After(tick, task.Next, r.NextNumber())), r.NewDeadLetter(r.NextNumber(), letter)}
+	following := timer.After(next, task.Next, r.NextNumber())
+	if following != nil && t.GetAbandoned() > 0 && !pauses { // a small limit of attempts must not let each tick hang anew
+		following.Retry = &statev1.RetryState{Abandoned: t.GetAbandoned()}
+	}
+	return []journal.Change{putTimer(following), r.NewDeadLetter(r.NextNumber(), letter)}
 }
 
 // afterExtraFailure is AfterFailure for an extra attempt. Most of these change nothing.

@@ -47,7 +47,8 @@ func (f *Failing) All() (list []outbox.Failing) {
 	return list
 }
 
-// failingTasks returns the accepted messages and the timers whose handlers have failed, by method.
+// failingTasks returns the accepted messages and the timers whose handlers have failed, by method, and then the dead letters
+// that are retried.
 func failingTasks(j *journal.Actor, clock attempt.Clock) (tasks []outbox.Failing) {
 	for row := range j.Failing {
 		f := outbox.FailingTask(clock, row.GetMessage(), row.GetRetry())
@@ -57,6 +58,9 @@ func failingTasks(j *journal.Actor, clock attempt.Clock) (tasks []outbox.Failing
 		} else {
 			tasks = append(tasks, f)
 		}
+	}
+	if retried := j.Counts().DeadInInbox; retried > 0 {
+		tasks = append(tasks, outbox.Failing{IsDead: true, Count: retried})
 	}
 	return tasks
 }

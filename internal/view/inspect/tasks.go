@@ -139,7 +139,7 @@ func (c *Cluster) ListTimers(ctx context.Context, r *adminv1.ListTimersRequest) 
 	reply := new(adminv1.ListTimersResponse)
 	next, err := c.listStored(ctx, r.GetKind(), r.GetPageToken(), r.GetPageSize(),
 		func(a state.Agenda) bool {
-			return a.Due != 0 && !journal.IsUpkeep(a) && (!r.GetPaused() || journal.MayHavePaused(a))
+			return a.Due != 0 && !journal.IsUpkeep(a) && (!r.GetPaused() || journal.MayHaveTrouble(a))
 		},
 		func(a *adminv1.GetActorResponse) int {
 			timers := slices.DeleteFunc(a.GetTimers(), func(t *adminv1.Timer) bool { return r.GetPaused() && !t.GetPaused() })

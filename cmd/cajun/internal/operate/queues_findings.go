@@ -160,10 +160,10 @@ func (u urgentQueues) explains(kind, method string, upTo adminv1.QueueStatus) bo
 	})
 }
 
-// otherFailing returns the failing messages that are no elements of queues.
-func (u urgentQueues) otherFailing(all []*adminv1.FailingMessages) []*adminv1.FailingMessages {
+// otherFailing returns the failing messages that are no elements of queues up to a status.
+func (u urgentQueues) otherFailing(all []*adminv1.FailingMessages, upTo adminv1.QueueStatus) []*adminv1.FailingMessages {
 	return slices.DeleteFunc(all, func(m *adminv1.FailingMessages) bool {
-		return m.GetAttempts() > 0 && u.explains(m.GetKind(), m.GetMethod(), queueFailing)
+		return m.GetAttempts() > 0 && u.explains(m.GetKind(), m.GetMethod(), upTo)
 	})
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
+	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
@@ -21,8 +22,8 @@ func newStatus(g *globals) *cobra.Command {
 homes (partition keys).
 
 Problems are listed last: overloaded or unresponsive nodes, paused timers and async messages, nodes
-that cannot reach each other, moving shards, blocked queues, and actors that an import holds or has
-closed.`,
+that cannot reach each other, moving shards, blocked queues, messages, timers and workflows that
+fail, dead letters, and actors that an import holds or has closed.`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -69,14 +70,24 @@ func printStatus(s *session) error {
 	}
 	failing, _, _ := listFailing(s, c) // the status is shown also without them, and cajun waiting has the error
 	held, _ := findHeld(s, c)
+	queues := readQueues(s)
 	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), stalled(failing.GetStalled(), longWait), held,
-		queueLines(readQueues(s).findings(c, queueBlocked, 0)), summarize(stoppedProcesses(failing.GetMessages())))
+		queueLines(queues.findings(c, queueBlocked, 0)), summarize(failedWork(s, queues, failing.GetMessages())))
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes are responding and can reach each other. No shards are moving.")
 		return err
 	}
 	fmt.Fprintln(s.out, "\nProblems:")
 	return table(problems).Print(s.out, "  ")
+}
+
+// failedWork returns the stored work that has stopped, is retried, or is a dead letter. It reads only the first page of these letters.
+func failedWork(s *session, queues urgentQueues, failing []*adminv1.FailingMessages) []finding {
+	dead, _ := remote.Call(s.ctx, s.Client, s.ListDeadLetters, &adminv1.ListDeadLettersRequest{PageSize: maxPage}) // cajun waiting has the error
+	c := s.clock()
+	stopped := stoppedProcesses(failing)
+	retried := c.failingMessages(queues.otherFailing(failing, queueBlocked), longWait)
+	return slices.Concat(stopped, retried, c.deadLetters(queues.otherDead(dead.GetDeadLetters())))
 }
 
 // shownHomes is the number of homes in the status.

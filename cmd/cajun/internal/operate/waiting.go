@@ -105,7 +105,7 @@ func findWaiting(s *session, atLeast time.Duration) (*report, error) {
 	first := slices.Concat(causes, held, slow, hotActors(busy.GetActors(), atLeast), c.slowSteps(failing.GetSlowSteps()))
 	queued := queues.findings(cluster, queueRunning, atLeast)
 	stopped := stoppedProcesses(failing.GetMessages())
-	retried := c.failingMessages(queues.otherFailing(failing.GetMessages()), atLeast)
+	retried := c.failingMessages(queues.otherFailing(failing.GetMessages(), queueFailing), atLeast)
 	last := slices.Concat(stopped, retried, c.deadLetters(queues.otherDead(dead.GetDeadLetters())), pausedTimers(paused.GetTimers()))
 	return &report{Summary: append(summarize(first), slices.Concat(queueLines(queued), summarize(last))...),
 		Findings: append([]finding{}, slices.Concat(first, queued, last)...),

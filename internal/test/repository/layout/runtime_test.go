@@ -47,7 +47,7 @@ var reachIntoGo = map[string][]string{
 	"internal/dispatch/capture_fallback.go": {frames},
 
 	// Reports pick the stack of one goroutine, or the line of the user's code.
-	"internal/actor/node_watchdog.go":        {stacks},
+	"internal/base/goroutines/stack.go":      {stacks},
 	"internal/simulation/failure.go":         {frames, stacks},
 	"internal/simulation/faults/watchdog.go": {stacks},
 	"internal/simulation/stacks.go":          {stacks},
