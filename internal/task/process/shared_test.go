@@ -78,11 +78,6 @@ func (s *busyActor) Turn(ctx context.Context, _ string, _ *statev1.Message, t Tu
 	return nil
 }
 
-// savedDriver has nothing unsaved.
-type savedDriver struct{ Driver }
-
-func (savedDriver) Unsaved() Writes { return Writes{} }
-
 func TestRunsShareTurns(t *testing.T) {
 	errOwn := NewFinal(errors.New("the write of one run has failed"))
 	for name, c := range map[string]struct {
@@ -114,7 +109,7 @@ func TestRunsShareTurns(t *testing.T) {
 				wantStored := 0
 				for number := uint64(1); number <= uint64(c.runs); number++ {
 					r := (&Process{Processes: shard, Key: "a", Number: number}).newRunOf(nil, row, nil)
-					r.Driver = savedDriver{}
+					r.driver = new(driver)
 					r.sharesTurns = true
 					var want error
 					switch number {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -42,20 +43,20 @@ func TestCheckOfAStore(t *testing.T) {
 		_, err = processcheck.Run(t.Context(), processcheck.Stored(), host(1, w.withFee))
 		wantError(t, err, "no state store")
 		_, err = w.check(nil)
-		wantError(t, err, "no workflow with a version")
+		wantError(t, err, "host no workflow")
 
 		w.deploy(host(0, w.withFee))
-		w.start("unversioned")
 		if _, err := w.check(host(1, w.withFee)); !errors.Is(err, processcheck.ErrNoLogs) {
-			t.Errorf("without a version, the error is %v", err)
+			t.Errorf("without a workflow, the error is %v", err)
 		}
+		w.start("first")
 
 		w.deploy(host(1, w.withFee))
 		w.start("late")
 		w.Advance(day + time.Minute)
 		w.start("early", "early")
 		report, err := w.check(host(2, w.withFee))
-		const want = "shop.v1.Order.Fulfil, version 0: 0 passed, 0 failed, 1 skipped\nshop.v1.Order.Fulfil, version 1: 2 passed, 0 failed, 1 skipped\n"
+		const want = "shop.v1.Order.Fulfil, version 0: 1 passed, 0 failed, 0 skipped\nshop.v1.Order.Fulfil, version 1: 2 passed, 0 failed, 1 skipped\n"
 		if err != nil || report.String() != want {
 			t.Errorf("the check returns %v, and\n%v", err, report)
 		}
@@ -65,8 +66,12 @@ func TestCheckOfAStore(t *testing.T) {
 			p.Sleep("first day", day)
 			return errors.Join(err, w.steps(p, "fee"))
 		}))
-		wantError(t, err, "1 of 2 workflows would stop", `"late"`, `"second day"`, `"fee"`)
-		if len(report.Problems) != 1 || report.Problems[0].ID != w.latest("late").GetNumber() {
+		wantError(t, err, "2 of 3 workflows would stop", `"second day"`, `"fee"`)
+		stopping := make(map[string]uint64)
+		for _, p := range report.Problems {
+			stopping[p.Key] = p.ID
+		}
+		if !maps.Equal(stopping, map[string]uint64{"first": w.latest("first").GetNumber(), "late": w.latest("late").GetNumber()}) {
 			t.Errorf("the problems are %v", report.Problems)
 		}
 

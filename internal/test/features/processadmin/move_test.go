@@ -50,26 +50,30 @@ func (w *world) withFee(p *process) error {
 func TestMoveTakesTheProcessesThatFit(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.deploy(host(0, w.withFee))
-		w.start("unversioned")
+		w.start("late zero")
 		w.deploy(host(1, w.withFee))
 		w.start("late")
 		w.Advance(day + time.Minute)
 		w.start("early", "other")
+		w.deploy(host(1, w.withFee), cajun.WithProcessVersion(orderPid.Fulfil, 0))
+		w.start("early zero")
 		w.deploy(host(2, w.withFee))
 
 		w.wantMove("early", 1, 0, 0)
 		w.wantProcess("other", "v1 WAITING")
-		for _, moved := range []int{1, 0} {
-			reasons := w.wantMove("", moved, 2-moved, 2)
-			if !hasAll(reasons["late"], `"second day"`, `version 2 comes to the Step "fee"`) || !hasAll(reasons["unversioned"], "no version") {
-				t.Errorf("the reasons are %q", reasons)
+		for _, moved := range []int{2, 0} {
+			reasons := w.wantMove("", moved, 3-moved, 2)
+			for _, key := range []string{"late", "late zero"} {
+				if !hasAll(reasons[key], `"second day"`, `version 2 comes to the Step "fee"`) {
+					t.Errorf("the reasons are %q", reasons)
+				}
 			}
 		}
 		w.wantCalls("")
 
 		w.deploy(host(2, w.withFee))
 		w.Advance(3 * day)
-		for key, want := range map[string]string{"early": "v2", "other": "v2", "late": "v1", "unversioned": "v0"} {
+		for key, want := range map[string]string{"early": "v2", "other": "v2", "early zero": "v2", "late": "v1", "late zero": "v0"} {
 			w.wantProcess(key, want+" ENDED")
 			if hasFee := w.keys[key+" fee"] != nil; hasFee != (want == "v2") {
 				t.Errorf("%s has paid the fee: %t", key, hasFee)

@@ -143,11 +143,6 @@ func TestRewindOfMoreStepsThanAWriteHas(t *testing.T) {
 
 func TestRewindRefusesWhatIsNotExact(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		w.deploy(host(0, func(p *process) error { p.Sleep("rest", day); return nil }))
-		w.start("17")
-		w.wantRefusal("rest", "no version")
-		w.must(w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_CANCEL))
-
 		w.deploy(host(1, func(p *process) error {
 			p.Compensate(func(p *process) error {
 				err := w.steps(p, "apologize")

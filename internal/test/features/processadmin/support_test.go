@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const day = 24 * time.Hour
@@ -95,9 +96,14 @@ type world struct {
 
 // inWorld runs a test in fake time.
 func inWorld(t *testing.T, test func(*testing.T, *world)) {
+	inWorldWith(t, statetest.Hooks{}, test)
+}
+
+// inWorldWith is inWorld with hooks in the store.
+func inWorldWith(t *testing.T, hooks statetest.Hooks, test func(*testing.T, *world)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		store := memstate.New()
+		store := statetest.Wrap(memstate.New(), hooks)
 		t.Cleanup(func() { store.Close() })
 		test(t, &world{Cluster: neutral.Start(t, 0, cajun.WithState(store)), t: t, store: store, node: -1, keys: make(map[string][]string)})
 	})

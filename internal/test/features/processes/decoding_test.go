@@ -71,9 +71,12 @@ func TestRunKeepsNoResultOfBranch(t *testing.T) {
 				result = weak.Make(fetched)
 				return err
 			})
-			time.Sleep(time.Millisecond) // until the goroutine of the branch has ended
-			runtime.GC()
-			return errors.Join(err, setEnd(p, result.Value() == nil))
+			isDropped, next := cajun.Step(p, "next", func(context.Context, string) (bool, error) {
+				time.Sleep(time.Millisecond) // until the goroutine of the branch has ended
+				runtime.GC()
+				return result.Value() == nil, nil
+			})
+			return errors.Join(err, next, setEnd(p, isDropped))
 		}, cajun.WithProcessReplay(false))
 		if !await(t, pid, "end").GetBoolValue() {
 			t.Error("the run keeps a result that the code has dropped")

@@ -122,31 +122,19 @@ func TestHeldResultIsStored(t *testing.T) {
 	}
 }
 
-// TestResultIsNotHeldBesideStep passes a result to a step that already runs.
+// TestResultIsNotHeldBesideStep ends a branch while the step of another one still runs. Its result must not wait for the end of that step.
 func TestResultIsNotHeldBesideStep(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		store := new(countingStore)
-		commits := make(chan int64, 1)
-		startCounted(t, store, func(p *process) error {
-			runs := make(chan struct{})
-			charged := make(chan int64, 1)
-			return cajun.All(p, "both", 0, func(p *process) error {
-				return p.Step("send", func(context.Context, string) error {
-					close(runs)
-					before := <-charged
-					commits <- store.commits.Load() - before
-					return nil
-				})
-			}, func(p *process) error {
-				before, err := cajun.Step(p, "charge", func(context.Context, string) (int64, error) { <-runs; return store.commits.Load(), nil })
-				charged <- before
-				return err
-			})
+		outside := newServices()
+		c, pid := startCounted(t, new(countingStore), func(p *process) error {
+			return errors.Join(cajun.All(p, "both", 0, func(p *process) error { return outside.slow(p, "send", 10*time.Second) },
+				func(p *process) error { return outside.note(p, "charge") }), setEnd(p, true))
 		})
-		if <-commits == 0 {
-			t.Error("a step has used a result that was not stored")
-		}
-		until(t, "the end", func() bool { return store.ends.Load() == 1 })
+		until(t, "the charge", func() bool { return outside.count("charge") == 1 })
+		time.Sleep(2 * commitTime)
+		crash(c)
+		await(t, pid, "end")
+		outside.want(t, 0, map[string]int{"charge": 1, "send": 1})
 	})
 }
 
@@ -209,25 +197,27 @@ func TestOperatorsSeeHeldStep(t *testing.T) {
 	})
 }
 
-// TestHeldStepIsSlow has a long step whose commit is held. Operators must not miss it between its end and its commit.
-func TestHeldStepIsSlow(t *testing.T) {
+// TestLongStepIsSlow asks for the slow steps at the end of a short step and of a long one.
+func TestLongStepIsSlow(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
-		store := new(countingStore)
-		passed := make(chan struct{})
+		ends := make(chan struct{})
 		seen := make(chan struct{})
 		defer close(seen)
-		c, _ := startCounted(t, store, func(p *process) error {
+		c, _ := startCounted(t, new(countingStore), func(p *process) error {
 			for _, d := range []time.Duration{time.Second, 2 * time.Minute} {
-				if err := p.Step(d.String(), func(context.Context, string) error { time.Sleep(d); return nil }); err != nil {
+				if err := p.Step(d.String(), func(context.Context, string) error {
+					time.Sleep(d)
+					ends <- struct{}{}
+					<-seen
+					return nil
+				}); err != nil {
 					return err
 				}
-				passed <- struct{}{}
-				<-seen
 			}
 			return nil
 		})
 		for _, want := range []string{"", "2m0s"} {
-			<-passed
+			<-ends
 			r, err := c.Node(0).Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			got := ""
 			for _, s := range r.GetSlowSteps() {

@@ -95,10 +95,10 @@ func TestHoldsAreBounded(t *testing.T) {
 		t.Run(timeout.String(), func(t *testing.T) {
 			fakeTime(t, func(t *testing.T) {
 				start := holdSteps(t, timeout, func(context.Context, func() error) {})
-				for range 2 {
+				for _, first := range []time.Duration{170 * time.Second, 85 * time.Second} {
 					start(false, func(p *process) (err error) {
-						for i := 0; err == nil; i++ {
-							err = busy(p.With(cajun.StepOptions{Timeout: timeout}), fmt.Sprint(i), 70*time.Second)
+						for i, takes := 0, first; err == nil; i, takes = i+1, 170*time.Second {
+							err = busy(p.With(cajun.StepOptions{Timeout: timeout}), fmt.Sprint(i), takes)
 						}
 						return err
 					})

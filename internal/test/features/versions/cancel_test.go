@@ -13,12 +13,6 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
-// onBothEngines runs a test without a version, and with one.
-func onBothEngines(t *testing.T, f func(s *shop, version uint32)) {
-	t.Run("unversioned", func(t *testing.T) { inPlainShop(t, func(s *shop) { f(s, 0) }) })
-	t.Run("versioned", func(t *testing.T) { inShop(t, func(s *shop) { f(s, 1) }) })
-}
-
 func awaitQuote(p *process) error {
 	_, err := cajun.Await(p, "child", orderOf(p, "b").Quote, wrapperspb.String("x"))
 	return err
@@ -84,8 +78,8 @@ func TestCancellationComesBeforeLaterResult(t *testing.T) {
 
 // The second process is cancelled before it has begun, and its Sleep is due when its turn comes.
 func TestCancellationBeforeBeginComesBeforeDueSleep(t *testing.T) {
-	onBothEngines(t, func(s *shop, version uint32) {
-		s.deploy(version, version, func(p *process) error {
+	inShop(t, func(s *shop) {
+		s.deploy(1, 1, func(p *process) error {
 			p.Compensate(s.stepCode("release", time.Minute))
 			p.SleepUntil("hold", p.Started().Add(30*time.Second))
 			return nil

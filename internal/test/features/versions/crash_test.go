@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// The node dies between a stored step and the place of a new one. Without a version, the next node would take the process for an old one.
+// The node dies between a stored step and the place of a new one. The next node must not take the process for an old one.
 func TestCrashBeforeNewStepDoesNotSkipIt(t *testing.T) {
 	for name, isNew := range map[string]func(*process) bool{
 		"IsNew":   func(p *process) bool { return p.IsNew("fraud check") },

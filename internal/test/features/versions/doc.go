@@ -1,2 +1,2 @@
-// Package versions tests processes that have a version.
+// Package versions tests the versions and the logs of processes: deployments, replays, resends, and the rules for their code.
 package versions

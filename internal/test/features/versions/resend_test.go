@@ -63,9 +63,9 @@ func (s *shop) failsBesideUndoneLoser(p *process, isFixed *atomic.Bool) error {
 
 // The branches keep their errors in a variable, so the later ones begin after the error.
 func TestResendKeepsStepsOfOtherBranches(t *testing.T) {
-	onBothEngines(t, func(s *shop, version uint32) {
+	inShop(t, func(s *shop) {
 		var isFixed atomic.Bool
-		s.deploy(version, version, func(p *process) error {
+		s.deploy(1, 1, func(p *process) error {
 			var failure error
 			branches := []code{func(p *process) error {
 				failure = s.declines(p, "mail 0", &isFixed)
@@ -126,9 +126,9 @@ func TestResendRepeatsOnlyStepsThatFollowTheError(t *testing.T) {
 }
 
 func TestResendAfterCancelRepeatsNoStep(t *testing.T) {
-	onBothEngines(t, func(s *shop, version uint32) {
+	inShop(t, func(s *shop) {
 		var isFixed atomic.Bool
-		s.deploy(version, version, func(p *process) error {
+		s.deploy(1, 1, func(p *process) error {
 			if isFixed.Load() { // a deployment has added it
 				p.Compensate(s.stepCode("undo", 0))
 			}

@@ -318,8 +318,8 @@ func TestResultIsStoredFirstAfterCrash(t *testing.T) {
 
 // This is a known issue: an idle run ends and runs its deferred functions, while the condition of its Wait stays registered.
 func TestDeferredFunctionChangesCondition(t *testing.T) {
-	onBothEngines(t, func(s *shop, version uint32) {
-		s.deploy(version, version, func(p *process) error {
+	inShop(t, func(s *shop) {
+		s.deploy(1, 1, func(p *process) error {
 			needed := map[string]bool{"ann": true, "bob": true}
 			defer clear(needed)
 			cajun.Wait(p, "approved", 24*time.Hour, func(o *order) (bool, bool) {

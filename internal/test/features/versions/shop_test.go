@@ -167,13 +167,8 @@ func (s *shop) must(err error) {
 func (s *shop) host(oldest, version uint32, c code) cajun.Option {
 	options := s.options
 	options.OldestVersion, options.Version = oldest, version
-	handle := cajun.HandleProcess[*order, *text]
-	if oldest > 0 {
-		handle = cajun.HandleProcess[*order, *text]
-	}
-
 	return cajun.HostWithState(orders, newOrder,
-		handle(cajun.NewOneWay[*text](orders, "Fulfil", options), func(p *process, req *text) error {
+		cajun.HandleProcess(cajun.NewOneWay[*text](orders, "Fulfil", options), func(p *process, req *text) error {
 			s.mu.Lock()
 			s.request = req.GetValue()
 			s.mu.Unlock()

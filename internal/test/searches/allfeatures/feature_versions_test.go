@@ -20,7 +20,7 @@ func workflows() []any {
 		promisesv1cajun.CellPid.Twig, promisesv1cajun.CellPid.Leaf, promisesv1cajun.RoomPid.Audit}
 }
 
-// declareVersions gives all workflows the option version. Their proto file lacks it, because other packages test them without one.
+// declareVersions gives all workflows the option version. Their proto file lacks it, because other packages test them with the default.
 func declareVersions() {
 	for _, method := range workflows() {
 		m, _ := dispatch.MethodOfExpression(method)
@@ -28,24 +28,16 @@ func declareVersions() {
 	}
 }
 
-// Versions starts workflows with a version, so that the promises of the other features cover both engines. In half of these histories, each
-// machine has its own version for each method, which may be 0. Operators then move workflows.
+// Versions gives each machine its own version for each method, which may be 0. Operators move workflows.
 func (catalog) Versions() feature {
-	return feature{65, nil, func(w *world, r *rand.Rand) {
-		isMixed := r.IntN(2) == 0
+	return feature{35, nil, func(w *world, r *rand.Rand) {
 		w.versions = make([][]int, w.nodes)
 		for machine := range w.versions {
 			for range workflows() {
-				version := newestVersion
-				if isMixed {
-					version = r.IntN(newestVersion + 1)
-				}
-				w.versions[machine] = append(w.versions[machine], version)
+				w.versions[machine] = append(w.versions[machine], r.IntN(newestVersion+1))
 			}
 		}
-		if isMixed {
-			w.addOperation(1, moveWorkflows)
-		}
+		w.addOperation(1, moveWorkflows)
 	}}
 }
 

@@ -16,7 +16,8 @@ import (
 // After https://github.com/PostHog/posthog/pull/69046
 func insertedStep(s *cajuntest.Sim, mended bool) {
 	newExport := func(_ *cajun.Self, state *pb.ExportState) (*export, error) { return &export{state}, nil }
-	pid := actors.NewExportPid(s.Start(3, actors.HostExport(newExport, exporter{s: s})), "acme")
+	client := s.Start(3, actors.HostExport(newExport, exporter{s: s}), cajun.WithProcessVersion(actors.ExportPid.Run, 0))
+	pid := actors.NewExportPid(client, "acme")
 	s.Next(actors.HostExport(newExport, exporter{s: s, checksQuota: true, mended: mended}))
 	s.Go("ann", func(ctx context.Context) { check(s, pid.Run(ctx, &empty{})) })
 	s.Settle(2 * time.Hour)
@@ -35,7 +36,7 @@ type exporter struct {
 }
 
 func (e exporter) Run(p *cajun.Process[*export], _ *empty) error {
-	if e.checksQuota && (!e.mended || p.IsNew("quota")) {
+	if e.checksQuota && (!e.mended || p.Version() >= 1) {
 		if err := p.Step("quota", outside(e.s, "quota", func() {})); err != nil {
 			return err
 		}

@@ -180,9 +180,9 @@ func newStep(s *cajuntest.Sim, isMended bool) {
 		p.Sleep("cool off", time.Hour)
 		return p.Step("ship", parcel.call)
 	}
-	client := s.Start(3, orders(old))
+	client := s.Start(3, orders(old), cajun.WithProcessVersion(pids.OrderPid.Fulfil, 0))
 	s.Next(orders(func(p *process) error {
-		if !isMended || p.IsNew("check") {
+		if !isMended || p.Version() >= 1 {
 			if err := p.Step("check", check.call); err != nil {
 				return err
 			}

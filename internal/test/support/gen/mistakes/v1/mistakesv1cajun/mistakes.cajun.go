@@ -149,8 +149,11 @@ var (
 		PidMethods: orderPidMethods{},
 		Delivery:   guarantee.ExactlyOnce,
 	}
-	order_Fulfil = cajun.NewOneWay[*mistakesv1.Value](orderKind, "Fulfil", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-	order_Quote  = cajun.NewMethod[*mistakesv1.Value, *mistakesv1.Value](orderKind, "Quote", cajun.MethodOptions{
+	order_Fulfil = cajun.NewOneWay[*mistakesv1.Value](orderKind, "Fulfil", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Version:  1,
+	})
+	order_Quote = cajun.NewMethod[*mistakesv1.Value, *mistakesv1.Value](orderKind, "Quote", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
 		Process:  true,
 	})

@@ -1426,7 +1426,10 @@ var (
 		Delivery:   guarantee.ExactlyOnce,
 		Comments:   map[string]string{"reported.v1.Export": "Export copies data to a customer."},
 	}
-	export_Run = cajun.NewOneWay[*emptypb.Empty](exportKind, "Run", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
+	export_Run = cajun.NewOneWay[*emptypb.Empty](exportKind, "Run", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Version:  1,
+	})
 	export_Get = cajun.NewMethod[*emptypb.Empty, *reportedv1.ExportState](exportKind, "Get", cajun.MethodOptions{NoSideEffects: true})
 )
 
