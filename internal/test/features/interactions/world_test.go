@@ -268,6 +268,7 @@ func (c *cell) Do(ctx context.Context, s script) (*seamsv1.State, error) {
 func (c *cell) Get(ctx context.Context, s script) (*seamsv1.State, error) { return c.Do(ctx, s) }
 func (c *cell) Try(ctx context.Context, s script) (*seamsv1.State, error) { return c.Do(ctx, s) }
 func (c *cell) Single(ctx context.Context, s script) error                { return c.Tell(ctx, s) }
+func (c *cell) Once(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) Hint(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) Work(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) OnActivate(ctx context.Context) error                      { return c.hook(ctx, c.w.onActivate) }
@@ -306,6 +307,10 @@ func (ps processes) Flow(p *cajun.Process[*cell], s script) error {
 		return ps.w.process(p)
 	}
 	return ps.Await(p, s)
+}
+
+func (ps processes) Ask(p *cajun.Process[*cell], s script) (*seamsv1.State, error) {
+	return new(seamsv1.State), ps.Run(p, s)
 }
 
 // store takes 2 ms for a commit, and refuses all statements, and the states with the word "invalid".

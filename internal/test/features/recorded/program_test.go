@@ -97,6 +97,10 @@ func (p program) Flow(of process, s script) error {
 	return turnOf(of, s)
 }
 
+func (p program) Ask(of process, s script) (*seamsv1.State, error) {
+	return new(seamsv1.State), turnOf(of, s)
+}
+
 func turnOf(p process, s script) error {
 	return p.Turn("script", func(ctx context.Context, c *cell) error { return c.handle(ctx, s) })
 }
@@ -123,6 +127,8 @@ func (c *cell) Do(ctx context.Context, s script) (*seamsv1.State, error) {
 	err := c.handle(ctx, s)
 	return &seamsv1.State{Value: *c.value}, err
 }
+
+func (c *cell) Once(ctx context.Context, s script) error { return c.handle(ctx, s) }
 
 func (c *cell) OnActivate(ctx context.Context) error  { return all(c.p.onActivate[c.Key()])(ctx, c) }
 func (c *cell) OnPassivate(ctx context.Context) error { return all(c.p.onPassivate[c.Key()])(ctx, c) }

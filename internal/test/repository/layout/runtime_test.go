@@ -34,11 +34,8 @@ var reachIntoGo = map[string][]string{
 	"internal/task/stepresult/read.go":     {memory},
 	"internal/task/stepresult/types.go":    {memory},
 
-	// Replay without a version finds the goroutines of a workflow, and the call sites of its steps.
-	"internal/base/goroutineid/id.go":                {stacks},
-	"internal/task/process/unversioned/ancestors.go": {stacks},
-	"internal/task/process/unversioned/blocked.go":   {frames, profiles},
-	"internal/task/process/unversioned/goroutine.go": {frames},
+	// The search for deadlocks finds the step that a goroutine runs.
+	"internal/base/goroutineid/id.go": {stacks},
 
 	// Replay with a version refuses steps outside of its own goroutines, and during a panic.
 	"internal/task/script/code.go": {frames},

@@ -237,9 +237,12 @@ const file_seams_v1_seams_proto_rawDesc = "" +
 	"\x04Flow\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x12C\n" +
 	"\x03Run\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x12\xb2\xfd\x1b\x0e8\x01B\n" +
 	"\x10\x04\x1a\x06\b\x01\x12\x02\b<\x1a:\xaa\xfd\x1b6\n" +
-	"\x0eseams.v1.State\x10\x03(\bJ\x05\b\x80\xac\x8f\x04Z\x11seams.v1.CellRowsr\x06tenant2s\n" +
+	"\x0eseams.v1.State\x10\x03(\bJ\x05\b\x80\xac\x8f\x04Z\x11seams.v1.CellRowsr\x06tenant2\xe3\x01\n" +
 	"\x04Desk\x12'\n" +
-	"\x02Do\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\x128\n" +
+	"\x02Do\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\x12<\n" +
+	"\x04Once\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\n" +
+	"\xb2\xfd\x1b\x06\x18\x01\"\x02\x18\x01\x120\n" +
+	"\x03Ask\x12\x10.seams.v1.Script\x1a\x0f.seams.v1.State\"\x06\xb2\xfd\x1b\x028\x01\x128\n" +
 	"\x04Flow\x12\x10.seams.v1.Script\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x028\x01\x1a\b\xaa\xfd\x1b\x04\x10\x03(\bBFZDgithub.com/cajun-go/cajun/internal/test/support/gen/seams/v1;seamsv1b\x06proto3"
 
 var (
@@ -275,21 +278,25 @@ var file_seams_v1_seams_proto_depIdxs = []int32{
 	0,  // 9: seams.v1.Cell.Flow:input_type -> seams.v1.Script
 	0,  // 10: seams.v1.Cell.Run:input_type -> seams.v1.Script
 	0,  // 11: seams.v1.Desk.Do:input_type -> seams.v1.Script
-	0,  // 12: seams.v1.Desk.Flow:input_type -> seams.v1.Script
-	1,  // 13: seams.v1.Cell.Do:output_type -> seams.v1.State
-	1,  // 14: seams.v1.Cell.Try:output_type -> seams.v1.State
-	1,  // 15: seams.v1.Cell.Get:output_type -> seams.v1.State
-	4,  // 16: seams.v1.Cell.Tell:output_type -> google.protobuf.Empty
-	4,  // 17: seams.v1.Cell.Hint:output_type -> google.protobuf.Empty
-	4,  // 18: seams.v1.Cell.Work:output_type -> google.protobuf.Empty
-	4,  // 19: seams.v1.Cell.Single:output_type -> google.protobuf.Empty
-	4,  // 20: seams.v1.Cell.Await:output_type -> google.protobuf.Empty
-	4,  // 21: seams.v1.Cell.Flow:output_type -> google.protobuf.Empty
-	4,  // 22: seams.v1.Cell.Run:output_type -> google.protobuf.Empty
-	1,  // 23: seams.v1.Desk.Do:output_type -> seams.v1.State
-	4,  // 24: seams.v1.Desk.Flow:output_type -> google.protobuf.Empty
-	13, // [13:25] is the sub-list for method output_type
-	1,  // [1:13] is the sub-list for method input_type
+	0,  // 12: seams.v1.Desk.Once:input_type -> seams.v1.Script
+	0,  // 13: seams.v1.Desk.Ask:input_type -> seams.v1.Script
+	0,  // 14: seams.v1.Desk.Flow:input_type -> seams.v1.Script
+	1,  // 15: seams.v1.Cell.Do:output_type -> seams.v1.State
+	1,  // 16: seams.v1.Cell.Try:output_type -> seams.v1.State
+	1,  // 17: seams.v1.Cell.Get:output_type -> seams.v1.State
+	4,  // 18: seams.v1.Cell.Tell:output_type -> google.protobuf.Empty
+	4,  // 19: seams.v1.Cell.Hint:output_type -> google.protobuf.Empty
+	4,  // 20: seams.v1.Cell.Work:output_type -> google.protobuf.Empty
+	4,  // 21: seams.v1.Cell.Single:output_type -> google.protobuf.Empty
+	4,  // 22: seams.v1.Cell.Await:output_type -> google.protobuf.Empty
+	4,  // 23: seams.v1.Cell.Flow:output_type -> google.protobuf.Empty
+	4,  // 24: seams.v1.Cell.Run:output_type -> google.protobuf.Empty
+	1,  // 25: seams.v1.Desk.Do:output_type -> seams.v1.State
+	4,  // 26: seams.v1.Desk.Once:output_type -> google.protobuf.Empty
+	1,  // 27: seams.v1.Desk.Ask:output_type -> seams.v1.State
+	4,  // 28: seams.v1.Desk.Flow:output_type -> google.protobuf.Empty
+	15, // [15:29] is the sub-list for method output_type
+	1,  // [1:15] is the sub-list for method input_type
 	1,  // [1:1] is the sub-list for extension type_name
 	1,  // [1:1] is the sub-list for extension extendee
 	0,  // [0:1] is the sub-list for field type_name

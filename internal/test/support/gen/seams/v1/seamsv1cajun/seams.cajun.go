@@ -362,6 +362,23 @@ type Desk interface {
 	// persisted state, so its fields may change several times.
 	Do(context.Context, *seamsv1.Script) (*seamsv1.State, error)
 
+	// Once has no retry.
+	//
+	// Delivery: one-way, exactly once. The call returns once the message is
+	// persisted. A message from a handler commits together with that handler's
+	// changes. The handler may run several times. This actor has no persisted
+	// state, so its fields may change several times. If the handler fails, the
+	// message becomes a dead letter; see [cajun.Node.DeadLetters].
+	Once(context.Context, *seamsv1.Script) error
+
+	// Ask is Flow with a reply.
+	//
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
+	Ask(context.Context, *seamsv1.Script) (*seamsv1.State, error)
+
 	// Flow handles calls of the method seams.v1.Desk.Flow.
 	//
 	// The method starts a durable workflow, which runs alongside the actor. The
@@ -372,11 +389,13 @@ type Desk interface {
 // DeskHandlers has the methods of [Desk] that run in the actor.
 type DeskHandlers interface {
 	Do(context.Context, *seamsv1.Script) (*seamsv1.State, error)
+	Once(context.Context, *seamsv1.Script) error
 }
 
 // DeskProcesses has the workflows of Desk actors of the Go type A. They run
 // alongside the actor: see [cajun.Process].
 type DeskProcesses[A any] interface {
+	Ask(*cajun.Process[A], *seamsv1.Script) (*seamsv1.State, error)
 	Flow(*cajun.Process[A], *seamsv1.Script) error
 }
 
@@ -389,6 +408,8 @@ type DeskProcesses[A any] interface {
 func HostDesk[A DeskHandlers](spawn func(*cajun.Self) (A, error), processes DeskProcesses[A]) cajun.Option {
 	return cajun.Host(deskKind, spawn,
 		cajun.Handle(desk_Do, A.Do),
+		cajun.HandleOneWay(desk_Once, A.Once),
+		cajun.HandleProcessWithReply(desk_Ask, processes.Ask),
 		cajun.HandleProcess(desk_Flow, processes.Flow),
 	)
 }
@@ -418,6 +439,17 @@ func (p DeskPid) Do(ctx context.Context, req *seamsv1.Script) (*seamsv1.State, e
 	return desk_Do.Call(ctx, p.Pid, req)
 }
 
+// Once calls [Desk.Once] with exactly-once delivery, without waiting for the
+// handler.
+func (p DeskPid) Once(ctx context.Context, req *seamsv1.Script) error {
+	return desk_Once.Send(ctx, p.Pid, req)
+}
+
+// Ask calls [Desk.Ask] with exactly-once delivery.
+func (p DeskPid) Ask(ctx context.Context, req *seamsv1.Script) (*seamsv1.State, error) {
+	return desk_Ask.Call(ctx, p.Pid, req)
+}
+
 // Flow calls [Desk.Flow] with exactly-once delivery, without waiting for the
 // handler.
 func (p DeskPid) Flow(ctx context.Context, req *seamsv1.Script) error {
@@ -433,6 +465,14 @@ func (UnimplementedDesk) Do(context.Context, *seamsv1.Script) (*seamsv1.State, e
 	return nil, cajun.Unimplemented(DeskKind, "Do")
 }
 
+func (UnimplementedDesk) Once(context.Context, *seamsv1.Script) error {
+	return cajun.Unimplemented(DeskKind, "Once")
+}
+
+func (UnimplementedDesk) Ask(context.Context, *seamsv1.Script) (*seamsv1.State, error) {
+	return nil, cajun.Unimplemented(DeskKind, "Ask")
+}
+
 func (UnimplementedDesk) Flow(context.Context, *seamsv1.Script) error {
 	return cajun.Unimplemented(DeskKind, "Flow")
 }
@@ -446,9 +486,18 @@ var (
 		PidMethods: deskPidMethods{},
 		Delivery:   guarantee.ExactlyOnce,
 		Shards:     8,
-		Comments:   map[string]string{"seams.v1.Desk": "Desk is a Cell without a state."},
+		Comments: map[string]string{
+			"seams.v1.Desk":      "Desk is a Cell without a state.",
+			"seams.v1.Desk.Ask":  "Ask is Flow with a reply.",
+			"seams.v1.Desk.Once": "Once has no retry.",
+		},
 	}
 	desk_Do   = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](deskKind, "Do", cajun.MethodOptions{})
+	desk_Once = cajun.NewOneWay[*seamsv1.Script](deskKind, "Once", cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 1}})
+	desk_Ask  = cajun.NewMethod[*seamsv1.Script, *seamsv1.State](deskKind, "Ask", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Process:  true,
+	})
 	desk_Flow = cajun.NewOneWay[*seamsv1.Script](deskKind, "Flow", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
 )
 
@@ -458,6 +507,7 @@ type deskPidMethods struct{}
 
 func (deskPidMethods) List() []any {
 	return []any{
+		DeskPid{}.Ask,
 		DeskPid{}.Flow,
 	}
 }

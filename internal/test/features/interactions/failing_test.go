@@ -1,0 +1,304 @@
+package interactions
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/guarantee"
+	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
+)
+
+type flow = *cajun.Process[*cell]
+
+// startFlow starts a workflow with this code.
+func (w *world) startFlow(key string, code func(flow) error) {
+	w.process = code
+	w.check(w.cell(key).Flow(w.ctx, new(seamsv1.Script)))
+}
+
+func (w *world) replaceNode() {
+	w.check(w.Node(0).Drain(w.ctx))
+	w.Restart(0)
+}
+
+// asStep returns the function of a Step that runs f.
+func asStep(f func() error) func(context.Context, string) error {
+	return func(context.Context, string) error { return f() }
+}
+
+func asHandler(f func() error) handler {
+	return func(context.Context, *cell) error { return f() }
+}
+
+// afterActivation starts work that needs an activation in a second, and lets that one and later ones run f.
+func (w *world) afterActivation(key string, f func() error, start func()) {
+	var isBroken atomic.Bool
+	w.onActivate[key] = func(context.Context, *cell) error {
+		if isBroken.Load() {
+			return f()
+		}
+		return nil
+	}
+	start()
+	time.Sleep(200 * time.Millisecond)
+	isBroken.Store(true)
+	w.passivate(key)
+}
+
+// durableWork has a way to start each sort of durable work. Each attempt of it calls f.
+var durableWork = map[string]func(w *world, key string, f func() error){
+	"accepted message":    func(w *world, key string, f func() error) { w.check(w.cell(key).Tell(w.ctx, w.script(asHandler(f)))) },
+	"message of an actor": func(w *world, key string, f func() error) { w.do("sender", tell(key, asHandler(f))) },
+	"element":             func(w *world, key string, f func() error) { w.check(w.cell(key).Work(w.ctx, w.script(asHandler(f)))) },
+	"timer":               func(w *world, key string, f func() error) { w.do(key, later(asHandler(f))) },
+	"periodic timer": func(w *world, key string, f func() error) {
+		w.check(cajun.Schedule(w.ctx, w.cell(key).Tell, w.script(asHandler(f)), cajun.Timer{Name: "t", After: time.Second, Every: time.Hour}))
+	},
+	"queued workflow": func(w *world, key string, f func() error) { w.check(w.cell(key).Run(w.ctx, w.script(asHandler(f)))) },
+	"step": func(w *world, key string, f func() error) {
+		w.startFlow(key, func(p flow) error { return p.Step("step", asStep(f)) })
+	},
+	"step beside a long one": func(w *world, key string, f func() error) {
+		long := func(ctx context.Context, _ string) error { <-ctx.Done(); return nil }
+		w.startFlow(key, func(p flow) error {
+			return cajun.All(p, "both", 2,
+				func(p flow) error { return p.With(cajun.StepOptions{Timeout: 5 * time.Hour}).Step("long", long) },
+				func(p flow) error { return p.Step("step", asStep(f)) })
+		})
+	},
+	"turn": func(w *world, key string, f func() error) {
+		w.startFlow(key, func(p flow) error { return p.Turn("turn", asHandler(f)) })
+	},
+	"compensation": func(w *world, key string, f func() error) {
+		w.startFlow(key, func(p flow) error {
+			p.Compensate(func(p flow) error { return p.Step("undo", asStep(f)) })
+			return p.Step("step", asStep(func() error { return cajun.Final(errPlanned) }))
+		})
+	},
+	"start of a child": func(w *world, key string, f func() error) {
+		w.onActivate["child"] = asHandler(f)
+		w.startFlow(key, func(p flow) error {
+			return errOf(cajun.Await(p, "child", seamsv1cajun.NewDeskPid(p, "child").Ask, new(seamsv1.Script)))
+		})
+	},
+	"activation for a message": func(w *world, key string, f func() error) {
+		w.onActivate[key] = asHandler(f)
+		w.do("sender", tell(key, add(1)))
+	},
+	"activation for a timer": func(w *world, key string, f func() error) {
+		w.afterActivation(key, f, func() { w.do(key, later(add(1))) })
+	},
+	"activation for a turn": func(w *world, key string, f func() error) {
+		w.afterActivation(key, f, func() {
+			w.startFlow(key, func(p flow) error {
+				p.Sleep("sleep", time.Second)
+				return p.Turn("turn", add(1))
+			})
+		})
+	},
+	"activation for a wait": func(w *world, key string, f func() error) {
+		w.afterActivation(key, f, func() {
+			w.startFlow(key, func(p flow) error {
+				p.Sleep("sleep", time.Second)
+				cajun.Wait(p, "wait", cajun.NoLimit, func(*cell) (bool, bool) { return true, true })
+				return p.Turn("turn", add(1))
+			})
+		})
+	},
+}
+
+var failingGauge = regexp.MustCompile(`\ncajun_work_failing\{.*\} [1-9]`)
+
+// shows returns whether the gauge counts failing work, and whether the lists behind "cajun status" have this error.
+func (w *world) shows(text string) (isCounted, isListed bool) {
+	isCounted = failingGauge.MatchString(neutral.Metrics(w.t, w.Node(0)))
+
+	admin := w.Node(0).Runtime().Admin()
+	failing, err := admin.ListFailingMessages(w.ctx, new(adminv1.ListFailingMessagesRequest))
+	w.check(err)
+	dead, err := admin.ListDeadLetters(w.ctx, new(adminv1.ListDeadLettersRequest))
+	w.check(err)
+	return isCounted, strings.Contains(fmt.Sprint(failing, dead), text)
+}
+
+func TestFailingWorkIsVisible(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
+	const key, text = "private-key", "no price"
+
+	// After a long pause, no attempt reminds the node of the work.
+	ways := map[string]struct {
+		pause   time.Duration
+		disturb func(w *world)
+	}{
+		"stays":      {0, func(*world) {}},
+		"passivated": {10 * time.Minute, func(w *world) { w.passivate(key) }},
+		"moves":      {10 * time.Minute, (*world).replaceNode},
+		"crashes":    {10 * time.Minute, func(w *world) { w.Kill(0); w.Restart(0) }},
+	}
+	for name, start := range durableWork {
+		for way, c := range ways {
+			run(t, name+"/"+way, 1, func(w *world) {
+				var isMended atomic.Bool
+				start(w, key, func() error {
+					if isMended.Load() {
+						return nil
+					}
+					return cajun.RetryIn(errors.New(text), c.pause)
+				})
+				time.Sleep(5 * time.Second)
+				c.disturb(w)
+				time.Sleep(50 * time.Second)
+
+				w.wantWarning(text)
+				if isCounted, isListed := w.shows(text); !isCounted || !isListed {
+					w.t.Errorf("after a minute, the work is counted: %t, and listed: %t", isCounted, isListed)
+				}
+				time.Sleep(4 * time.Minute)
+				if n := w.countWarnings(text); n > 8 || w.countWarnings(key) > 0 {
+					w.t.Errorf("the log has %d warnings, or the key:\n%s", n, &w.log)
+				}
+
+				isMended.Store(true)
+				time.Sleep(7 * time.Minute)
+				if isCounted, isListed := w.shows(text); isCounted || isListed {
+					w.t.Errorf("after its success, the work is counted: %t, and listed: %t", isCounted, isListed)
+				}
+			})
+		}
+	}
+}
+
+func TestShortFailureIsQuiet(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		mended := time.Now().Add(10 * time.Second)
+		w.startFlow("a", func(p flow) error {
+			err := p.Step("flaky", asStep(func() error {
+				if time.Now().Before(mended) {
+					return errPlanned
+				}
+				return nil
+			}))
+			return errors.Join(err, p.Step("slow", asStep(func() error { time.Sleep(time.Minute); return nil })))
+		})
+		time.Sleep(2 * time.Minute)
+		if w.countWarnings("keeps failing") > 0 {
+			w.t.Errorf("the log has a warning:\n%s", &w.log)
+		}
+	})
+}
+
+func TestHangingStepHasStack(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		trap := w.newTrap(1000)
+		w.startFlow("a", func(p flow) error {
+			return p.With(cajun.StepOptions{Timeout: time.Second}).Step("step", asStep(func() error { trap.block(); return nil }))
+		})
+		time.Sleep(50 * time.Second)
+
+		w.wantWarning("(*trap).block")
+		if n := w.countWarnings("a step ignores the end of its context"); n != 1 {
+			w.t.Errorf("%d attempts have %d warnings", trap.runs.Load(), n)
+		}
+	})
+}
+
+// TestHangsCountAcrossRestarts replaces the node between the attempts.
+func TestHangsCountAcrossRestarts(t *testing.T) {
+	for name, start := range durableWork {
+		if strings.HasPrefix(name, "step") || name == "compensation" { // a Step does not block its actor
+			continue
+		}
+		run(t, name, 1, func(w *world) {
+			trap := w.newTrap(1000)
+			start(w, "a", func() error { trap.block(); return nil })
+
+			// Each restart interrupts the attempt after a counted one.
+			for range 2 {
+				time.Sleep(2*abandonTime - 2*time.Minute)
+				if name == "activation for a wait" && w.countWarnings("is abandoned") == 1 {
+					time.Sleep(abandonTime) // the turn that stores the begin of the wait is no attempt
+				}
+				w.replaceNode()
+			}
+			time.Sleep(2 * abandonTime)
+			w.wantDeadLetter("given up after 3 abandoned attempts")
+
+			runs := trap.runs.Load()
+			time.Sleep(abandonTime)
+			if more := trap.runs.Load() - runs; more > 0 {
+				w.t.Errorf("the work has run %d times after it was given up", more)
+			}
+		})
+	}
+}
+
+// TestFailedActivationCounts gives a Turn three attempts. The result of the Step before it is stored without an instance.
+func TestFailedActivationCounts(t *testing.T) {
+	causes := map[string]func() error{
+		"error": func() error { return errPlanned },
+		"panic": func() error { panic(errPlanned) },
+	}
+	for name, cause := range causes {
+		for _, hasState := range []bool{true, false} {
+			run(t, fmt.Sprintf("%s/state=%t", name, hasState), 1, func(w *world) {
+				var isBroken atomic.Bool
+				w.onActivate["a"] = func(context.Context, *cell) error {
+					if isBroken.Load() {
+						return cause()
+					}
+					return nil
+				}
+
+				var steps atomic.Int64
+				var result atomic.Value
+				options := cajun.StepOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 3, InitialBackoff: time.Minute}}
+				w.process = func(p flow) error {
+					p.Sleep("sleep", time.Minute)
+					w.check(p.Step("step", asStep(func() error { steps.Add(1); return nil })))
+					err := p.With(options).Turn("turn", add(1))
+					result.Store(fmt.Sprint(err))
+					return nil
+				}
+				if hasState {
+					w.check(w.cell("a").Flow(w.ctx, new(seamsv1.Script)))
+				} else {
+					w.check(seamsv1cajun.NewDeskPid(w.Node(0), "a").Flow(w.ctx, new(seamsv1.Script)))
+				}
+
+				time.Sleep(time.Second)
+				isBroken.Store(true)
+				for range 6 {
+					w.replaceNode()
+					time.Sleep(70 * time.Second)
+				}
+				if text := fmt.Sprint(result.Load()); !strings.Contains(text, "no retry left after 3 attempts") || steps.Load() != 1 {
+					w.t.Errorf("the step has run %d times, and the result of the turn is %s", steps.Load(), text)
+				}
+			})
+		}
+	}
+}
+
+func TestTimerWithOneAttemptThatHangs(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		trap := w.newTrap(1000)
+		block := asHandler(func() error { trap.block(); return nil })
+		w.check(cajun.Schedule(w.ctx, seamsv1cajun.NewDeskPid(w.Node(0), "a").Once, w.script(block), cajun.Timer{Name: "t", Every: time.Minute}))
+		time.Sleep(5 * abandonTime)
+
+		w.wantWarning("cajun timers resume")
+		if runs := trap.runs.Load(); runs != 3 {
+			w.t.Errorf("the timer has run %d times", runs)
+		}
+	})
+}
