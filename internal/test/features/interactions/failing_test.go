@@ -4,15 +4,21 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"regexp"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
+
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -64,6 +70,7 @@ var durableWork = map[string]func(w *world, key string, f func() error){
 	"periodic timer": func(w *world, key string, f func() error) {
 		w.check(cajun.Schedule(w.ctx, w.cell(key).Tell, w.script(asHandler(f)), cajun.Timer{Name: "t", After: time.Second, Every: time.Hour}))
 	},
+	"SendAll":         func(w *world, key string, f func() error) { waysToRun["SendAll"](w, key, asHandler(f)) },
 	"queued workflow": func(w *world, key string, f func() error) { w.check(w.cell(key).Run(w.ctx, w.script(asHandler(f)))) },
 	"step": func(w *world, key string, f func() error) {
 		w.startFlow(key, func(p flow) error { return p.Step("step", asStep(f)) })
@@ -178,6 +185,78 @@ func TestFailingWorkIsVisible(t *testing.T) {
 	}
 }
 
+// wantFailing waits for a minute. Then the work has to show with this error.
+func (w *world) wantFailing(text string) {
+	w.t.Helper()
+	time.Sleep(time.Minute)
+	w.wantWarning(text)
+	if isCounted, isListed := w.shows(text); !isCounted || !isListed {
+		w.t.Errorf("after a minute, the work is counted: %t, and listed: %t\n%s", isCounted, isListed, &w.log)
+	}
+}
+
+// TestEachCauseIsVisible has the failures that no handler returns by itself.
+func TestEachCauseIsVisible(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
+	causes := map[string]handler{
+		"panicked":   func(context.Context, *cell) error { panic(errPlanned) },
+		"deadline":   func(ctx context.Context, _ *cell) error { <-ctx.Done(); return ctx.Err() },
+		"constraint": refused,
+	}
+	for _, name := range []string{"accepted message", "message of an actor", "element", "timer", "turn of a process"} {
+		for text, cause := range causes {
+			if name == "turn of a process" && text == "constraint" { // it is given up at once
+				continue
+			}
+			run(t, name+"/"+text, 1, func(w *world) {
+				waysToRun[name](w, "a", cause)
+				w.wantFailing(text)
+			}, cajun.WithCallTimeout(2*time.Second))
+		}
+	}
+}
+
+func TestWorkThatCannotBeginIsVisible(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
+
+	run(t, "no host", 1, func(w *world) {
+		host := w.Add(probev1cajun.HostCounter(func(*cajun.Self, *probev1.CounterState) (probev1cajun.Counter, error) { return nil, errPlanned }))
+		w.check(w.Node(host).Drain(w.ctx))
+		w.do("a", func(ctx context.Context, c *cell) error {
+			return probev1cajun.NewCounterPid(c.Self, "b").NoteOnce(ctx, new(probev1.AddRequest))
+		})
+		w.wantFailing(probev1cajun.CounterKind)
+		w.wantWarning("keeps failing")
+	})
+
+	noChildren := func(next cajun.Invoker) cajun.Invoker {
+		return func(ctx context.Context, c cajun.Call, request proto.Message) (proto.Message, error) {
+			if c.Method == "Ask" {
+				return nil, connect.NewError(connect.CodeUnavailable, "no token")
+			}
+			return next(ctx, c, request)
+		}
+	}
+	run(t, "start of a child", 1, func(w *world) {
+		durableWork["start of a child"](w, "a", func() error { return nil })
+		w.wantFailing("no token")
+	}, cajun.WithOutbound(noChildren))
+}
+
+func TestWaitForRoomIsNoFailure(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
+	run(t, "", 1, func(w *world) {
+		w.check(cajun.QueueOf(w.cell("b").Single).Pause(w.ctx))
+		element := func(ctx context.Context, c *cell) error { return c.cell("b").Single(ctx, w.script(nil)) }
+		w.do("a", element, element, element)
+		time.Sleep(5 * time.Minute)
+
+		if isCounted, _ := w.shows(""); isCounted || w.countWarnings("keeps failing") > 0 {
+			w.t.Errorf("the work is counted: %t\n%s", isCounted, &w.log)
+		}
+	})
+}
+
 func TestShortFailureIsQuiet(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		mended := time.Now().Add(10 * time.Second)
@@ -214,7 +293,18 @@ func TestHangingStepHasStack(t *testing.T) {
 
 // TestHangsCountAcrossRestarts replaces the node between the attempts.
 func TestHangsCountAcrossRestarts(t *testing.T) {
-	for name, start := range durableWork {
+	sorts := maps.Clone(durableWork)
+	sorts["condition"] = func(w *world, key string, f func() error) { startCondition(w, key, 0, func() { w.check(f()) }) }
+	sorts["constructor"] = func(w *world, key string, f func() error) {
+		w.onConstruct = func(c *cell) {
+			if c.Key() == key {
+				w.check(f())
+			}
+		}
+		w.do("sender", tell(key, add(1)))
+	}
+
+	for name, start := range sorts {
 		if strings.HasPrefix(name, "step") || name == "compensation" { // a Step does not block its actor
 			continue
 		}
