@@ -10,11 +10,7 @@ import (
 // Own returns the number of the goroutine that calls it.
 func Own() uint64 {
 	var top [40]byte
-	return In(top[:runtime.Stack(top[:], false)])
-}
-
-// In returns the number of the goroutine that a stack trace begins with.
-func In(trace []byte) uint64 {
+	trace := top[:runtime.Stack(top[:], false)]
 	number, _, _ := bytes.Cut(bytes.TrimPrefix(trace, []byte("goroutine ")), []byte(" "))
 	id, _ := strconv.ParseUint(string(number), 10, 64)
 	return id

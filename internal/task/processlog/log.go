@@ -9,6 +9,8 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/task/script"
 )
 
 // Log is a process with its steps.
@@ -24,6 +26,12 @@ type Log struct {
 	// ReadValue reads a large request or result. It is nil if there is none.
 	ReadValue func(context.Context, collection.Value) ([]byte, error)
 }
+
+// Version returns the version of the process.
+func (l Log) Version() uint32 { return journal.VersionOf(l.Row) }
+
+// NeedsIsNew reports whether IsNew is false somewhere in the process, or can still become so in its conversion.
+func (l Log) NeedsIsNew() bool { return !journal.HasLog(l.Row) || script.HasOldSide(l.Steps) }
 
 // Whole returns a copy that has its large values in place of their references.
 func (l Log) Whole(ctx context.Context) (_ Log, err error) {

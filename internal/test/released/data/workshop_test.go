@@ -4,13 +4,18 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/cajunetcd"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/workshop"
 	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
+	"github.com/cajun-go/cajun/processcheck"
 )
 
 // firstWorkshop is the first release that has stored a workshop.
@@ -64,6 +69,62 @@ func TestWorkshopFromExport(t *testing.T) {
 
 		finishWorkshop(t, node, w, r.Version+"/workshop-etcd.attempts")
 	})
+}
+
+// TestWorkshopStopsUntilAdapted first deploys code that has skipped an upgrade step. The check before the deployment names the workflows
+// that then stop without an effect. The adapted code finishes them.
+func TestWorkshopStopsUntilAdapted(t *testing.T) {
+	const version = "v0.6.0" // later releases refuse such code
+	cfg, client := etcd(t, version+"/workshop-etcd.txt")
+	at := soonAfter(t, released.Release{Version: version})
+	w := repairedWorkshop()
+	unadapted := w
+	unadapted.IsUnadapted = true
+	stops := map[string]string{workshop.Plain + "goroutines": "in a goroutine", workshop.Plain + "deferred": `"flaky cleanup"`}
+
+	report, err := processcheck.Run(t.Context(), processcheck.Stored(), cajunetcd.With(cfg), w.Host())
+	if err != nil || !strings.Contains(report.String(), "may still need IsNew") {
+		t.Errorf("the check of the adapted code returns %v, and\n%v", err, report)
+	}
+	report, _ = processcheck.Run(t.Context(), processcheck.Stored(), cajunetcd.With(cfg), unadapted.Host())
+	if len(report.Problems) != len(stops) {
+		t.Fatalf("the check of the other code reports\n%v", report)
+	}
+	for _, p := range report.Problems {
+		if want := stops[p.Key]; want == "" || !strings.Contains(p.Reason, want) {
+			t.Errorf("the check reports %v", p)
+		}
+	}
+
+	node := startAt(t, cfg, client, at, unadapted.Host())
+	for key, reason := range stops {
+		b := bench{t.Context(), node, unadapted, key}
+		if err := await(t.Context(), func() error { return b.checkStop(reason) }); err != nil {
+			t.Fatalf("%s: %v", key, err)
+		}
+	}
+	if err := node.Drain(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	node.Close()
+
+	finishWorkshop(t, startAt(t, cfg, client, at.Add(5*time.Minute), w.Host()), w, version+"/workshop-etcd.attempts")
+}
+
+// checkStop returns an error unless the conversion of the bench's workflow has stopped for a reason, and before any step.
+func (b bench) checkStop(reason string) error {
+	shown, err := b.node.Runtime().Admin().GetActor(b.ctx, &adminv1.GetActorRequest{Kind: workshopv1cajun.BenchKind, Key: b.key})
+	if err != nil {
+		return err
+	}
+	if all := shown.GetProcesses(); len(all) != 1 || !all[0].GetCanAllowSteps() || !strings.Contains(all[0].GetError(), reason) {
+		return fmt.Errorf("the workflows are %v", all)
+	}
+	done, err := b.progress()
+	if done.steps != "" || done.turns != "" {
+		return fmt.Errorf("the workflow has gone on: %v", done)
+	}
+	return err
 }
 
 // finishWorkshop lets all workflows end. They must do exactly the rest of their work. The file has the attempts of the release.

@@ -106,11 +106,18 @@ func (j job) plan() part {
 		fax := j.sinceChange("no fax", inOrder(), step("fax"))
 		return inOrder(step("cut"), wait("start"), fee, step("drill"), fax, step("sand"), wait("half"), step("paint"), wait("open"), step("ship"))
 
-	// A version refuses these plans.
+	// The upgrade steps of the changelog have rewritten these plans.
 	case "goroutines":
-		return inOrder(inGoroutines(step("cut"), step("flaky"), inOrder(step("drill"), wait("open"), step("sand"))), step("ship"))
+		parts := []part{step("cut"), step("flaky"), inOrder(step("drill"), wait("open"), step("sand"))}
+		if j.IsUnadapted {
+			return inOrder(inGoroutines(parts...), step("ship"))
+		}
+		return inOrder(all("parts", 0, parts...), step("ship"))
 	case "deferred":
-		return withDeferred(inOrder(step("cut"), wait("never")), step("flaky cleanup"))
+		if j.IsUnadapted {
+			return withDeferred(inOrder(step("cut"), wait("never")), step("flaky cleanup"))
+		}
+		return inOrder(undo(step("flaky cleanup")), step("cut"), wait("never"), step("flaky cleanup"))
 	}
 	return func(*process) error { return damaged("the name of the plan") }
 }
@@ -237,7 +244,7 @@ func hasSignal(name string) func(*bench) (string, bool) {
 	return func(b *bench) (string, bool) { return name, slices.Contains(b.state.GetSignals(), name) }
 }
 
-// wait waits for a signal. In a goroutine, it also returns at the end of a run, and the next step then fails.
+// wait waits for a signal.
 func wait(signal string) part {
 	return func(p *process) error {
 		result, hasCome := cajun.Wait(p, signal, cajun.NoLimit, hasSignal(signal))

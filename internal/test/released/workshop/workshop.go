@@ -31,6 +31,8 @@ type Workshop struct {
 	IsBroken bool
 	// IsOld selects the code before the change in the plan "changed".
 	IsOld bool
+	// IsUnadapted selects the code with steps in goroutines and in a deferred function, with which v0.6.0 has written its data.
+	IsUnadapted bool
 }
 
 // Host returns the option for a node that hosts benches.

@@ -178,15 +178,6 @@ func TestNoUnusedClients(t *testing.T) {
 	}
 }
 
-// TestVersionedProcessesNeedNoOtherEngine checks that the linker can drop the engine for processes without a version.
-func TestVersionedProcessesNeedNoOtherEngine(t *testing.T) {
-	for _, p := range list(t, "./internal/task/process/versioned") {
-		if slices.ContainsFunc(p.Deps, func(dep string) bool { return strings.HasSuffix(dep, "/process/unversioned") }) {
-			t.Errorf("%s depends on package unversioned", p.ImportPath)
-		}
-	}
-}
-
 // TestToolsLinkNoEngine checks that installing the tools does not compile the engine. A newcomer waits for that.
 func TestToolsLinkNoEngine(t *testing.T) {
 	for _, p := range list(t, "./cmd/...") {

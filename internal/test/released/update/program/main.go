@@ -83,7 +83,7 @@ func (unexpected) Write(line []byte) (int, error) {
 
 // serve runs a node that hosts actors, until SIGTERM. It prints the address of its gateway.
 func serve(ctx context.Context, opts cajun.Option) error {
-	node, err := cajun.Start(ctx, opts, gateway.With("127.0.0.1:0"), host(), newClerks().host(), newSagas(0).host(), newSagas(1).host(),
+	node, err := cajun.Start(ctx, opts, gateway.With("127.0.0.1:0"), host(), newClerks().host(), newSagas(sagaVersion).host(),
 		forum.Program{Name: cajun.Version}.Host())
 	if err != nil {
 		return err

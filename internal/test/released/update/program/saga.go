@@ -12,10 +12,13 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// This file adds workflows to the load, with and without a version. They have children, and last while a node is replaced.
+// This file adds workflows to the load. They have children, and last while a node is replaced.
 
 // largeBytes is the size of a request that is stored apart from its workflow.
 const largeBytes = 200 << 10
+
+// sagaVersion is not 0, because such workflows would wait for a new node after a downgrade.
+const sagaVersion = 1
 
 type (
 	// words is each request, and the state of a saga: what has happened to it so far.
@@ -136,17 +139,15 @@ func (t *traveller) turnOver(ctx context.Context) error {
 		return err
 	}
 
-	for version := range 2 {
-		kind := newSagas(uint32(version))
-		for _, size := range []int{1, largeBytes} {
-			for _, isCancelled := range []bool{false, true} {
-				key := fmt.Sprint(t.key, "-", len(t.open)+len(t.cancelled)+len(t.ending))
-				s := saga{kind.pid(t.node, key), kind.pid(t.node, key+"-child"), version, size, isCancelled}
-				if err := s.parent.Run(ctx, wrapperspb.String(strings.Repeat("x", size))); err != nil {
-					return err
-				}
-				t.open = append(t.open, s)
+	kind := newSagas(sagaVersion)
+	for _, size := range []int{1, largeBytes} {
+		for _, isCancelled := range []bool{false, true} {
+			key := fmt.Sprint(t.key, "-", len(t.open)+len(t.cancelled)+len(t.ending))
+			s := saga{kind.pid(t.node, key), kind.pid(t.node, key+"-child"), sagaVersion, size, isCancelled}
+			if err := s.parent.Run(ctx, wrapperspb.String(strings.Repeat("x", size))); err != nil {
+				return err
 			}
+			t.open = append(t.open, s)
 		}
 	}
 	return nil
