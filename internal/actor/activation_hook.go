@@ -12,7 +12,9 @@ import (
 	"connectrpc.com/connect/v2"
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/link"
 )
 
 // This file runs the hooks of an actor. What a hook changes in the state commits with its messages and timers, or the hook fails.
@@ -71,7 +73,7 @@ func (a *activation) runHook(h hook, mode hookEffects, needs *call) error {
 	if mode == dropTimers {
 		a.dropForDeleted(e, before)
 	} else {
-		change, err = a.changeOfHook(h, before)
+		change, err = a.changeOfHook(h, &c.turn, before)
 	}
 	if err != nil {
 		return err
@@ -119,7 +121,7 @@ type hookChange struct {
 }
 
 // changeOfHook returns what a hook has changed in the state, or nil. before is the encoded state that it has found.
-func (a *activation) changeOfHook(h hook, before []byte) (*hookChange, error) {
+func (a *activation) changeOfHook(h hook, t *Turn, before []byte) (*hookChange, error) {
 	d := a.durable
 	if d == nil || d.state == nil {
 		return nil, nil
@@ -132,7 +134,7 @@ func (a *activation) changeOfHook(h hook, before []byte) (*hookChange, error) {
 	if err == nil && bytes.Equal(after, before) {
 		return nil, nil
 	}
-	if d.isMisled && h.cause == journal.ByPassivation {
+	if d.isMisled && h.cause == journal.ByPassivation && t.canBeDropped() {
 		return nil, errors.New("its change of the state is not stored, because the actor's fields may have results of a call that was " +
 			"rolled back: change the state in the handlers, or repair the fields in OnUndo")
 	}
@@ -144,6 +146,23 @@ func (a *activation) changeOfHook(h hook, before []byte) (*hookChange, error) {
 	}
 	a.noteSize(after)
 	return &hookChange{cause: h.cause, encoded: after, isShared: isShared}, nil
+}
+
+// noteCallOfHook is called for each call of a turn.
+func (t *Turn) noteCallOfHook(o *rpc.Call) {
+	if t.call.sort() != hookTurn || o.Task.Kind != link.TaskCall || o.Method.Options.NoSideEffects {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.hasCalledOut = true
+}
+
+// canBeDropped reports whether all effects of a hook are still uncommitted. Otherwise, to drop its change would leave half of its work.
+func (t *Turn) canBeDropped() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return !t.hasCalledOut
 }
 
 // keepHookChange makes the change of a hook, which may be nil, the state before the next turn.

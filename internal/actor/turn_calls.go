@@ -56,6 +56,7 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 
 	a := t.call.activation
 	a.shard.node.workers.Yield(a)
+	t.noteCallOfHook(o)
 	joins := t.owns(o)
 	if !joins {
 		t.call.makeFinal(a.shard.kind.handlerReplay)

@@ -38,6 +38,8 @@ type Turn struct {
 	// after the handler has returned.
 	effect *effects
 	ended  bool
+	// hasCalledOut is true if a hook has made a call with side effects, which nothing takes back.
+	hasCalledOut bool
 	// producer is the stream that the turn opens, or nil.
 	producer *stream.Producer
 	// afterCommit has the functions of AfterCommit.

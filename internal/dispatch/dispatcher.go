@@ -32,6 +32,8 @@ type Dispatcher struct {
 	// watches has the feeds of the node's readers, and reused the replies that its watched handlers have got.
 	watches watches
 	reused  reusedReplies
+	// warnedOfContext is the Unix time of the last warning of warnOfForeignContext.
+	warnedOfContext atomic.Int64
 }
 
 // New returns the dispatcher of a node.
@@ -155,6 +157,10 @@ func Atomically(ctx context.Context, from Caller, fn func(ctx context.Context) e
 	}
 	if err := from.Dispatcher().refusal(ctx); err != nil {
 		return err
+	}
+	if callOptionsFrom(ctx).key != nil {
+		return rpc.Refuse(connect.CodeInvalidArgument, "nothing was done, because Atomically takes no idempotency key: "+
+			"move its calls into a handler, and call that with the key").Err()
 	}
 
 	ctx, span := d.Tracer.StartTransaction(ctx)

@@ -133,7 +133,7 @@ func (o *outgoing) applyOptions() *rpc.Failure {
 			"open it without WithLevel and WithIdempotencyKey, and open it again if it ends early", o.Method.Path())
 	case o.Level == guarantee.ExactlyOnce && o.Method.Options.NoSideEffects:
 		return rpc.Refuse(connect.CodeInvalidArgument,
-			"%s has no side effects that EXACTLY_ONCE could deduplicate: call it AT_LEAST_ONCE", o.Method.Path())
+			"%s has no side effects that EXACTLY_ONCE could deduplicate: call it without an idempotency key, and at most AT_LEAST_ONCE", o.Method.Path())
 	case key == nil:
 		return nil
 	}

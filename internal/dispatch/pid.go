@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"context"
+	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -77,6 +78,7 @@ func (r Ref) refusal(ctx context.Context) error {
 		return from.why.Err()
 	case inActor:
 		if !clustertime.IsIn(ctx) { // a node gives its time to all contexts that it makes for the program
+			from.dispatcher.warnOfForeignContext()
 			return rpc.FailedPrecondition("nothing was done, because a Self or a Process was used with a context that does not come from " +
 				"Cajun, such as context.Background(), so the call would not be rolled back with its handler: pass the context of the " +
 				"handler, hook or step, or one derived from it. For a call outside of the transaction, or from a goroutine that " +
@@ -84,6 +86,16 @@ func (r Ref) refusal(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// warnOfForeignContext logs a refusal at most once a minute, because programs often ignore the error of a one-way call.
+func (d *Dispatcher) warnOfForeignContext() {
+	now := time.Now().Unix()
+	last := d.warnedOfContext.Load()
+	if now-last >= 60 && d.warnedOfContext.CompareAndSwap(last, now) {
+		d.Logger.Warn("an actor's call was not made, because it has a context that does not come from Cajun; " +
+			"pass the handler's context, or Self.Context()")
+	}
 }
 
 // RefTo returns the Ref to d, which may be nil.

@@ -129,6 +129,9 @@ func (d *differ) judgeDelivery(o optionEdit, before, now string) difference {
 	if hadDefaultOfNode && now == atMostOnce {
 		return o.harmless("the same level applies as before, unless the nodes had another default")
 	}
+	if hadDefaultOfNode && now == exactlyOnce {
+		return o.harmless("a state now implies this level and UNDO_RENEW, so review the service with the changelog's upgrade steps")
+	}
 
 	switch now {
 	case before:
@@ -140,7 +143,7 @@ func (d *differ) judgeDelivery(o optionEdit, before, now string) difference {
 	case "":
 		return o.risky("the level of the calling node applies, by default at most once, so a crash can lose a call or its changes", do)
 	}
-	return o.risky("calls are not retried, so a crash can lose a call or its changes", do)
+	return o.risky("calls leave their caller's transaction and are not retried, so a crash can lose a call or its changes", do)
 }
 
 func judgeUndo(o optionEdit) difference {

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
 )
@@ -331,5 +332,49 @@ func TestOnPassivateCommitsNoUndoneAmount(t *testing.T) {
 			return errOf(pay.Call(ctx, cajun.NewPid(c.Self, kind, "a"), &seamsv1.State{Value: -1}))
 		}), "planned")
 		wantValue(w, 5)
+	}, host)
+}
+
+// purse hands its value to another actor when it leaves memory.
+type purse struct {
+	state    *seamsv1.State
+	handOver func(ctx context.Context, value int64) error
+}
+
+func (p *purse) OnPassivate(ctx context.Context) error {
+	value := p.state.Value
+	p.state.Value = 0
+	return p.handOver(ctx, value)
+}
+
+// TestOnPassivateKeepsChangeWithItsCall needs the change of the hook after a rollback, because nothing takes its call back.
+func TestOnPassivateKeepsChangeWithItsCall(t *testing.T) {
+	var handOver func(*cajun.Self) func(context.Context, int64) error
+	kind := &cajun.Kind{Name: "seams.v1.Purse", Shards: 1, Delivery: guarantee.ExactlyOnce}
+	pay := cajun.NewMethod[*seamsv1.State, *seamsv1.State](kind, "Pay", cajun.MethodOptions{})
+	host := cajun.HostWithState(kind, func(self *cajun.Self, s *seamsv1.State) (*purse, error) { return &purse{s, handOver(self)}, nil },
+		cajun.Handle(pay, func(p *purse, _ context.Context, r *seamsv1.State) (*seamsv1.State, error) {
+			p.state.Value += r.GetValue()
+			return proto.CloneOf(p.state), nil
+		}))
+
+	run(t, "", 1, func(w *world) {
+		handOver = func(self *cajun.Self) func(context.Context, int64) error {
+			return func(ctx context.Context, value int64) error {
+				return errOf(seamsv1cajun.NewCellPid(self, "vault").Do(ctx, w.script(add(value))))
+			}
+		}
+		pid := cajun.NewPid(w.Node(0), kind, "a")
+		w.check(errOf(pay.Call(w.ctx, pid, &seamsv1.State{Value: 5})))
+		w.wantError(w.try(w.ctx, "payer", func(ctx context.Context, c *cell) error {
+			return errOf(pay.Call(ctx, cajun.NewPid(c.Self, kind, "a"), &seamsv1.State{Value: 1}))
+		}, fail), "planned")
+
+		left, err := pay.Call(w.ctx, pid, new(seamsv1.State))
+		w.check(err)
+		w.want("vault", 5, "")
+		if left.GetValue() != 0 {
+			t.Errorf("the purse has handed 5 over, and still has %d", left.GetValue())
+		}
 	}, host)
 }

@@ -67,6 +67,7 @@ func TestSelfRefusesForeignContext(t *testing.T) {
 		})
 		time.Sleep(2 * time.Second)
 		w.want("witness", 0, "")
+		w.wantWarning("context that does not come from Cajun")
 	})
 	run(t, "workflow", 1, func(w *world) {
 		w.process = func(p *cajun.Process[*cell]) error {
@@ -159,4 +160,14 @@ func TestPidsAreIncomparable(t *testing.T) {
 	if reflect.TypeFor[seamsv1cajun.CellPid]().Comparable() {
 		t.Error("== compiles for Pids, although it would tell those of a Self from those of a Node")
 	}
+}
+
+func TestAtomicallyRefusesIdempotencyKey(t *testing.T) {
+	run(t, "", 1, func(w *world) {
+		err := cajun.Atomically(cajun.WithIdempotencyKey(w.ctx, "order-1"), w.Node(0), func(ctx context.Context) error {
+			return w.try(ctx, "a", add(1))
+		})
+		w.wantError(err, "Atomically takes no idempotency key")
+		w.want("a", 0, "")
+	})
 }
