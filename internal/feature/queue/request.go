@@ -115,6 +115,9 @@ func (r tasks) change(w *journal.Write, rules *statev1.QueueRules, task link.Tas
 		if next.GetRules() == nil {
 			next.Rules = rules
 		}
+		if pauses {
+			r.Processes.NotePause(r.Key, task.Name)
+		}
 		next.Paused, next.ResumedNanos = pauses, r.Outbox.Clock.Elapsed()
 		w.Change(journal.PutQueue(task.Name, next))
 		return nil

@@ -60,6 +60,8 @@ func (d *driver) apply(o stepOutcome) error {
 	d.setWorking(s, false)
 	s.stage = waiting
 	s.Value = o.value
+	wasBeside := s.isBeside
+	s.isBeside = false
 
 	switch {
 	case o.end != nil:
@@ -73,6 +75,8 @@ func (d *driver) apply(o stepOutcome) error {
 		}
 		d.setResult(s, s.Ended(o.value, nil), false)
 	case o.err == nil, o.err == ErrCut:
+	case o.err == errRevoked: // it asks the queue again
+		d.isAdmitted = d.isAdmitted && wasBeside
 	case errors.Is(o.err, ErrStopped) && d.Process.IsDraining(): // the other attempts can still end in time
 	default:
 		return d.judge(o)
@@ -199,7 +203,6 @@ func (d *driver) prepare(s *Step) {
 
 // beginAttempts begins the queued Steps, and runs the queued Turns.
 func (d *driver) beginAttempts() error {
-	d.hasAttempted = true
 	var turns []*Step
 	for _, s := range take(&d.attempts) {
 		d.prepare(s)
@@ -280,9 +283,6 @@ func (d *driver) takeReturned() (end error) {
 
 // passesQueue reports whether the queue of the process lets its first attempts begin. Otherwise the run asks, unless it must not.
 func (d *driver) passesQueue() bool {
-	if !d.hasAttempted && d.FoundPause.Load() {
-		d.isAdmitted = false
-	}
 	if !d.isAdmitted && !d.HasPassedQueue {
 		d.isAdmitted = d.askQueue()
 	}
@@ -310,6 +310,7 @@ func (d *driver) admitRetries() {
 			if hasQueue && !d.askQueue() {
 				return
 			}
+			s.isBeside = true
 			d.enqueueAttempt(s)
 		}
 		d.besides = d.besides[1:]

@@ -45,8 +45,9 @@ type progress struct {
 	// condition is nil until a Wait has had its first look.
 	condition *Condition
 
-	// The driver sets these before an attempt, which reads them.
+	// The driver sets these before an attempt, which reads them. isBeside is true for a retry that admitRetries has let begin.
 	isCompensation bool
+	isBeside       bool
 	ctx            context.Context
 	cancel         context.CancelCauseFunc
 	compensating   Compensating

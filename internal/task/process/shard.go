@@ -66,8 +66,6 @@ type Actor interface {
 	Step(process uint64, name string) *statev1.Step
 	// Steps returns all stored steps of a process.
 	Steps(process uint64) map[string]*statev1.Step
-	// IsPaused reports whether an operator has paused the queue of a method.
-	IsPaused(method string) bool
 	// Yield says that the turn is about to wait.
 	Yield()
 	// Room returns an error if the actor has no room for another result with this size.

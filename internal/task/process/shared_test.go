@@ -43,8 +43,6 @@ func (a *busyTurn) Process(number uint64) *statev1.StoredTask {
 	return new(statev1.StoredTask)
 }
 
-func (a *busyTurn) IsPaused(string) bool { return false }
-
 func (a *busyTurn) Store(changes ...journal.Change) error {
 	a.changes = append(a.changes, changes...)
 	return nil
