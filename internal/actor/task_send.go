@@ -250,6 +250,11 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 	return failed
 }
 
+// FailStart implements outbox.Shard.
+func (s *Shard) FailStart(m *statev1.Message, next *statev1.RetryState, f *attempt.Failure) []journal.Change {
+	return s.processes.FailStart(m, next, f)
+}
+
 // Timeout implements outbox.Shard.
 func (s *Shard) Timeout(m *statev1.Message) time.Duration {
 	return storedtask.Timeout(m, deliveryTimeout)

@@ -127,6 +127,15 @@ func (f *Failure) IsAnswer() bool {
 	return f.Outcome == guarantee.Answered || (f.Final && f.Outcome != guarantee.NotExecuted)
 }
 
+// IsLasting reports whether an error concerns the request or its sender, so that another attempt would end in the same way.
+func IsLasting(err error) bool {
+	switch connect.CodeOf(err) {
+	case connect.CodeInvalidArgument, connect.CodePermissionDenied, connect.CodeUnauthenticated:
+		return true
+	}
+	return errors.Is(err, ErrTooLarge)
+}
+
 // FailedPrecondition is Refuse with the code FailedPrecondition, for calls that are not allowed
 // here.
 func FailedPrecondition(format string, args ...any) *Failure {

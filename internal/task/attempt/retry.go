@@ -52,6 +52,8 @@ type Clock interface {
 type Failure struct {
 	Reason  string
 	Outcome guarantee.Outcome
+	// Cause is the failure of the call, or nil.
+	Cause *rpc.Failure
 	// Timeout is the longest time that the handler can have run. It is 0 if the failure does not depend on the
 	// message, for example because the receiver cannot be reached. Such a failure is no failed attempt of the handler.
 	Timeout time.Duration
@@ -209,7 +211,7 @@ func After(clock Clock, row *statev1.StoredTask, f *Failure) (*statev1.StoredTas
 
 // FailureOf returns the part of a call's failure that is stored with its message. timeout is Failure.Timeout.
 func FailureOf(f *rpc.Failure, timeout time.Duration) *Failure {
-	failed := &Failure{Reason: f.Message, Outcome: f.Outcome, Timeout: timeout, Waits: f.IsQueueFull(),
+	failed := &Failure{Reason: f.Message, Outcome: f.Outcome, Cause: f, Timeout: timeout, Waits: f.IsQueueFull(),
 		Abandoned: f.IsAbandonedAttempt(), IsFinal: f.IsAbandonedForGood()}
 	failed.Pause, failed.PausesQueue = f.NamedPause()
 	return failed

@@ -91,7 +91,12 @@ func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 		failure.IsExtra = !isCounted
 		row, _ = attempt.After(o.Clock, e.deadLetter, failure)
 		row.Retry.Maybe = e.repeat
-		u.Changes[0] = journal.PutDead(e.sequence, row)
+		if answer := o.failStart(e, row.GetRetry(), failure); answer != nil {
+			u.Changes = append(u.Changes, answer...)
+			row, failure = nil, nil // it ends like a message that was handled
+		} else {
+			u.Changes[0] = journal.PutDead(e.sequence, row)
+		}
 	}
 	q.endRetry(e, row, &u)
 	o.mu.Unlock()

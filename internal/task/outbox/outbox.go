@@ -44,6 +44,8 @@ type Shard interface {
 	ReadRows(key string, q state.RowQuery) (state.RowPage, error)
 	// Timeout returns how long the handler of a message may run.
 	Timeout(m *statev1.Message) time.Duration
+	// FailStart is process.Processes.FailStart.
+	FailStart(m *statev1.Message, next *statev1.RetryState, f *attempt.Failure) []journal.Change
 	// Store stores an update together with the sending actor.
 	Store(sender string, u Update)
 }

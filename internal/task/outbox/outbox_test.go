@@ -27,10 +27,14 @@ type fakeShard struct {
 func (s *fakeShard) Receiver(m *statev1.Message) (rpc.ActorID, bool) {
 	return rpc.ActorID{Kind: m.GetKind(), Key: m.GetKey()}, true
 }
-func (s *fakeShard) Delivers(bool) bool                     { return true }
-func (s *fakeShard) IsPaused() bool                         { return false }
-func (s *fakeShard) IsGone() bool                           { return false }
-func (s *fakeShard) Send(d *Delivery) *attempt.Failure      { return s.handle(d) }
+func (s *fakeShard) Delivers(bool) bool                { return true }
+func (s *fakeShard) IsPaused() bool                    { return false }
+func (s *fakeShard) IsGone() bool                      { return false }
+func (s *fakeShard) Send(d *Delivery) *attempt.Failure { return s.handle(d) }
+func (s *fakeShard) FailStart(*statev1.Message, *statev1.RetryState, *attempt.Failure) []journal.Change {
+	return nil
+}
+
 func (s *fakeShard) Timeout(*statev1.Message) time.Duration { return time.Second }
 func (s *fakeShard) Store(_ string, u Update) {
 	if u.Stored != nil {

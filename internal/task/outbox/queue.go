@@ -317,6 +317,10 @@ func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	o := q.outbox
 	t := attempt.AddFailure(o.Clock, first.message, first.retry, failure)
 	t.Maybe = first.repeat
+	if answer := o.failStart(first, t, failure); answer != nil {
+		q.finish(first, nil, answer...)
+		return
+	}
 	if failure.Crashed {
 		o.Logger.Warn("a node crashed while it may have run a message",
 			o.about(first.message, o.callID(first.sequence), "crashes", t.GetCrashes())...)
@@ -337,12 +341,20 @@ func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	q.release(0)
 }
 
+// failStart returns the changes that take the place of a failed message, if it is the start of a child that will never run.
+func (o *Outbox) failStart(e *entry, next *statev1.RetryState, failure *attempt.Failure) []journal.Change {
+	if e.repeat {
+		return nil
+	}
+	return o.Shard.FailStart(e.message, next, failure)
+}
+
 // finish removes the row of the first message and goes on with the next message. deadLetter
-// replaces the row if it is not nil.
-func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask) {
+// replaces the row if it is not nil. The same commit has the changes in more.
+func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask, more ...journal.Change) {
 	o := q.outbox
 	removal := &Update{
-		Changes: []journal.Change{journal.RemoveOutbox(first.sequence)},
+		Changes: append([]journal.Change{journal.RemoveOutbox(first.sequence)}, more...),
 		Stored:  q.leaveQuarantine(first, func() { q.forget(first, deadLetter) }),
 	}
 	if deadLetter != nil {

@@ -103,6 +103,9 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 	}
 	next, fate := attempt.After(r.Outbox.Clock, row, fail)
 	t := next.GetRetry()
+	if answer := r.Processes.FailStart(m, t, fail); answer != nil {
+		return append(r.AfterMessage(task), answer...)
+	}
 	switch row {
 	case dead:
 		if !fail.Waits {
