@@ -33,9 +33,9 @@ type Old struct {
 	AfterErrors []*statev1.StoredTask_Span
 }
 
-// These values of Step.strand are those of the method's goroutine, and of a compensation or a step inside of a Step. Higher ones are those
-// of other goroutines.
-const methodStrand, innerStrand = 1, 2
+// innerStrand is the Step.strand of a compensation, or of a step inside of a Step. Higher values are those of goroutines other than the
+// method's.
+const innerStrand = 2
 
 // answerPrefix begins the names of the stored answers of IsNew.
 const answerPrefix = "is new: "
@@ -251,7 +251,8 @@ func (c *conversion) newRow(b *branch, name string, kind statev1.Step_Kind, work
 		row, err := c.x.host.NewRow(work)
 		if err == nil && hasBranches(kind) {
 			isDoomed, _ := c.fate(b)
-			row.Strand, row.IsCancelled = methodStrand, isDoomed && !c.hasMore(b) // cancelled code has not entered it
+			row.IsConverted = true
+			row.IsCancelled = isDoomed && !c.hasMore(b) // cancelled code has not entered it
 		}
 		return row, err
 	}
@@ -273,6 +274,7 @@ func (c *conversion) newRow(b *branch, name string, kind statev1.Step_Kind, work
 		row.IsCancelled = hasBranches(kind) && old.GetIsCancelled()
 	}
 	row.Ends = 0
+	row.IsConverted = hasBranches(kind)
 	return row, nil
 }
 
