@@ -6,16 +6,16 @@
   <version>0</version>
   <packaging>pom</packaging>
   <dependencies>
+    <!-- Without this library, a broker writes no log. It comes first, so that its slf4j-api replaces Kafka's older one. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>2.0.20</version>
+    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
       <version>${kafka.version}</version>
-    </dependency>
-    <!-- Without this library, a broker writes no log. -->
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-simple</artifactId>
-      <version>1.7.36</version>
     </dependency>
   </dependencies>
 </project>

@@ -22,7 +22,7 @@ jobs:
     outputs:
       parts: ${{ steps.list.outputs.parts }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - id: list
@@ -49,7 +49,7 @@ jobs:
       # Tests make network namespaces and mount small disks. An init process collects the children of the nodes that they kill.
       options: --privileged --init
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the releases are earlier commits
           persist-credentials: false
@@ -58,22 +58,41 @@ jobs:
       # because it would otherwise grow with each commit.
       - id: week
         run: echo "number=$(date -u +%G-%V)" >>"$GITHUB_OUTPUT"
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: /go/pkg/mod
           key: modules-${{ hashFiles('**/go.sum') }}
-      - uses: actions/cache@v4
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cache/go-build
             ~/.cache/staticcheck
           key: go-${{ matrix.part }}-${{ steps.week.outputs.number }}-${{ hashFiles('**/go.sum') }}
           restore-keys: go-${{ matrix.part }}-${{ steps.week.outputs.number }}-
-      - if: matrix.part == 'postgres' || matrix.part == 'adapters'
-        uses: mamba-org/setup-micromamba@v2
+      - if: matrix.part == 'postgres' || matrix.part == 'adapters' || matrix.part == 'languages'
+        uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
           generate-run-shell: false
+      - if: matrix.part == 'browser' || matrix.part == 'clients' || matrix.part == 'site'
+        uses: actions/setup-node@v7
+        with:
+          node-version: 26
+      - if: matrix.part == 'languages' || matrix.part == 'kafka'
+        uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+      - if: matrix.part == 'languages' || matrix.part == 'kafka'
+        run: |
+          curl -fsS "https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/$VERSION/apache-maven-$VERSION-bin.tar.gz" | tar -xzC /opt
+          echo "/opt/apache-maven-$VERSION/bin" >>"$GITHUB_PATH"
+        env:
+          VERSION: 3.10.3
+      - if: matrix.part == 'languages' # actions/setup-python has builds for Ubuntu, not for Debian
+        run: |
+          micromamba create -y -q -p /opt/python -c conda-forge python=3.15
+          echo /opt/python/bin >>"$GITHUB_PATH"
       - run: bash .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}

@@ -12,16 +12,19 @@ concurrency:
 
 jobs:
   build:
-    runs-on: ubuntu-latest # has Node.js and Chrome
+    runs-on: ubuntu-latest # has Chrome
     timeout-minutes: 20
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: bash .ci/run site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: docs/.vitepress/node_modules/.cache/site
 
@@ -37,4 +40,4 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - id: publish
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -122,7 +122,7 @@ func TestDocumentedCommands(t *testing.T) {
 
 // TestDocumentedTypeScript runs all TypeScript examples of docs/gateway.md and docs/http.md as one program in Node.
 func TestDocumentedTypeScript(t *testing.T) {
-	node := program(t, "node", "nodejs")
+	node := program(t, "node")
 	dir := javascript(t)
 	address, greet := documented(t)
 	code := strings.Join(blocks(t, "ts", address), "\n")

@@ -31,7 +31,7 @@ func javascript(t *testing.T) string {
 
 // TestNode runs testdata/js/scenario.js with all transports of Connect for Node.
 func TestNode(t *testing.T) {
-	node := program(t, "node", "nodejs")
+	node := program(t, "node")
 	script := filepath.Join(javascript(t), "node.js")
 	o := open(t)
 	o.eachGateway(t, func(t *testing.T, base string) {
@@ -44,7 +44,7 @@ func TestNode(t *testing.T) {
 
 // TestTools pays twice with the client of another SDK for MCP, whose user approves.
 func TestTools(t *testing.T) {
-	node := program(t, "node", "nodejs")
+	node := program(t, "node")
 	script := filepath.Join(javascript(t), "mcp.js")
 	n := cajuntest.Start(t, 1, new(dryrun.Lab).Host(), gateway.With("127.0.0.1:0", mcp.Serve(mcp.SingleUser()))).Node(0)
 	dryrun.Put(t, n, "alice", 500)

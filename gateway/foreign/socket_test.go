@@ -21,7 +21,7 @@ import (
 )
 
 func TestSocketScript(t *testing.T) {
-	node := program(t, "node", "nodejs")
+	node := program(t, "node")
 	script := filepath.Join(javascript(t), "socket-script.js")
 	o := open(t)
 	o.Add(board.Host())

@@ -47,7 +47,7 @@ func (o *office) post(t *testing.T, texts ...string) {
 }
 
 func TestWatchWithGeneratedClient(t *testing.T) {
-	node := program(t, "node", "nodejs")
+	node := program(t, "node")
 	script := filepath.Join(javascript(t), "watch-typed.js")
 	if out, err := run(t, node, script, openBoards(t).elsewhere); err != nil || strings.Count(out, "ok ") != 4 {
 		t.Errorf("%v\n%s", err, out)
@@ -55,7 +55,7 @@ func TestWatchWithGeneratedClient(t *testing.T) {
 }
 
 func TestWatchScript(t *testing.T) {
-	node := program(t, "node", "nodejs")
+	node := program(t, "node")
 	script := filepath.Join(javascript(t), "watch-script.js")
 	o := openBoards(t, gateway.WithAuthorize(func(_ context.Context, r gateway.Request) (string, error) {
 		if token := r.Header.Get("Authorization"); token != "expired" {

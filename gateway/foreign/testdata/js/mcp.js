@@ -1,10 +1,8 @@
 // Calls tools with the TypeScript SDK of the Model Context Protocol. The argument is the URL of the tools.
-import { Client } from "@modelcontextprotocol/sdk/client/index.js"
-import { StreamableHTTPClientTransport } from "@modelcontextprotocol/sdk/client/streamableHttp.js"
-import { ElicitRequestSchema } from "@modelcontextprotocol/sdk/types.js"
+import { Client, StreamableHTTPClientTransport } from "@modelcontextprotocol/client"
 
 const client = new Client({ name: "test", version: "1" }, { capabilities: { elicitation: {} } })
-client.setRequestHandler(ElicitRequestSchema, ({ params }) => {
+client.setRequestHandler("elicitation/create", ({ params }) => {
   console.log("asked:", params.message)
   return { action: "accept", content: { approve: true } }
 })
