@@ -106,6 +106,8 @@ func (d *driver) advance() error {
 		return d.storeAndPoll()
 	case d.Process.IsDraining():
 		return d.block()
+	case d.mustPollFirst():
+		return d.storeAndPoll()
 	}
 
 	d.admitRetries()
@@ -168,6 +170,12 @@ func (d *driver) mustStoreFirst() bool {
 	return true
 }
 
+// mustPollFirst reports whether an attempt is due although a Wait has ended. The result of that Wait may cancel the attempt.
+func (d *driver) mustPollFirst() bool {
+	isDue := len(d.attempts) > 0 || len(d.besides) > 0
+	return isDue && len(d.waits) > 0 && d.Process.hasEndedWait.Swap(false)
+}
+
 // giveResults ends the steps that have a result in the script, the earliest one first.
 func (d *driver) giveResults() error {
 	isSuspect := d.Row.GetRetry().GetCrashes() > 0 && !d.HasProgressed
@@ -186,11 +194,14 @@ func (d *driver) giveResults() error {
 		return cmp.Or(cmp.Compare(x.resultTime(), y.resultTime()), cmp.Compare(x.Row.GetBegins(), y.Row.GetBegins()))
 	})
 
+	release := d.holdResults()
+	defer release()
 	for range len(d.results) { // those that follow from them have to wait for the looks of new Waits
 		s := d.results[0]
 		if d.followsCancellation(s) {
 			return d.cancel()
 		}
+		d.results[0] = nil // the step refers to the variable of its result
 		d.results = d.results[1:]
 		if s.isLost.Load() {
 			s.cutUnlessCertain(d.pass.Now())
