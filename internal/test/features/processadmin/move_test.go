@@ -55,7 +55,7 @@ func TestMoveTakesTheProcessesThatFit(t *testing.T) {
 		w.start("late")
 		w.Advance(day + time.Minute)
 		w.start("early", "other")
-		w.deploy(host(1, w.withFee), cajun.WithProcessVersion(orderPid.Fulfil, 0))
+		w.deploy(host(0, w.withFee))
 		w.start("early zero")
 		w.deploy(host(2, w.withFee))
 

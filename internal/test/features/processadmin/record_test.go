@@ -112,12 +112,12 @@ func TestValuesOfARecordAreBounded(t *testing.T) {
 	}
 }
 
-func TestEndedProcessWithoutVersionKeepsNoValues(t *testing.T) {
+func TestEndedProcessOfVersionZeroKeepsValues(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		w.deploy(host(0, func(p *process) error { return returns(p, "name", "Cleo Miller") }))
 		w.start("17")
 		w.wantProcess("17", "v0 ENDED")
-		if shown := w.shown("17"); shown["request"] != nil || shown["name"] != nil || strings.Contains(w.storedRows("17"), "Cleo") {
+		if shown := w.shown("17"); shown["request"] == nil || shown["name"] == nil {
 			t.Errorf("the record has %v", shown)
 		}
 	})
@@ -140,7 +140,7 @@ func TestStoppedProcessesShowTheirReasons(t *testing.T) {
 		w.deploy(program(2, "bill"))
 		w.Advance(time.Hour)
 		w.wantProcess("17", "v2 STOPPED", `"charge"`, `"bill"`)
-		wantError(t, w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS), "has a version", "rewind")
+		wantError(t, w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_ALLOW_STEPS), "has a log", "rewind")
 		page, err := w.api().ListProcesses(t.Context(), &adminv1.ListProcessesRequest{Kind: orders.Name,
 			Statuses: []adminv1.Process_Status{adminv1.Process_STATUS_STOPPED}})
 		if err != nil || len(page.GetProcesses()) != 1 {

@@ -161,7 +161,6 @@ func TestRewindRefusesWhatIsNotExact(t *testing.T) {
 		w.Advance(time.Minute)
 		w.wantCalls("charge refund mail")
 		w.wantRefusal("slow", `compensation "refund"`)
-		w.wantRefusal("mail", `"quote" waits for a child`)
 
 		w.must(w.change("17", adminv1.ProcessChange_PROCESS_CHANGE_COMPENSATE))
 		w.wantCalls("apologize")
@@ -199,7 +198,7 @@ func TestResendRewindsToTheError(t *testing.T) {
 				w.start("17")
 				w.wantCalls("reserve charge alert")
 				again()
-				w.wantCalls("charge alert")
+				w.wantCalls("charge")
 				w.wantProcess("17", "v1 DEAD")
 
 				isMended.Store(true)

@@ -13,13 +13,11 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
-// A process with goroutines ends on the engine without versions, and its next round has one.
-func TestMigration(t *testing.T) {
+// The first change of the steps adds version 1. A round with version 0 ends with its old steps.
+func TestFirstVersion(t *testing.T) {
 	inShop(t, func(s *shop) {
 		old := func(p *process) error {
-			var g errgroup.Group
-			g.Go(func() error { return s.step(p, "old", 0) })
-			if err := g.Wait(); err != nil {
+			if err := s.step(p, "old", 0); err != nil {
 				return err
 			}
 			p.Sleep("month", time.Minute)
