@@ -88,8 +88,8 @@ func TestResendKeepsStepsOfOtherBranches(t *testing.T) {
 	})
 }
 
-// Steps that follow the error in the code run again. Those beside it keep their results, at any depth.
-func TestResendRepeatsOnlyStepsThatFollowTheError(t *testing.T) {
+// Steps that have succeeded since the error keep their results: in its branch, beside it at any depth, and behind its group.
+func TestResendRepeatsOnlyTheFailedStep(t *testing.T) {
 	inShop(t, func(s *shop) {
 		var isFixed atomic.Bool
 		large := strings.Repeat("x", 1<<18)
@@ -121,7 +121,7 @@ func TestResendRepeatsOnlyStepsThatFollowTheError(t *testing.T) {
 
 		isFixed.Store(true)
 		s.must(s.resend())
-		s.wantEnded(time.Hour, before+", check, same branch, after 0, after 1")
+		s.wantEnded(time.Hour, before+", check")
 	})
 }
 

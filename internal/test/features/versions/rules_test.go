@@ -316,8 +316,8 @@ func TestResultIsStoredFirstAfterCrash(t *testing.T) {
 	})
 }
 
-// This is a known issue: an idle run ends and runs its deferred functions, while the condition of its Wait stays registered.
-func TestDeferredFunctionChangesCondition(t *testing.T) {
+// An idle run ends, but its deferred functions do not run while the condition of its Wait stays registered.
+func TestIdleRunKeepsCondition(t *testing.T) {
 	inShop(t, func(s *shop) {
 		s.deploy(1, 1, func(p *process) error {
 			needed := map[string]bool{"ann": true, "bob": true}
@@ -335,6 +335,8 @@ func TestDeferredFunctionChangesCondition(t *testing.T) {
 		s.start("")
 		time.Sleep(time.Second)
 		s.signal("ann")
+		s.wantEffects(time.Minute, "")
+		s.signal("bob")
 		s.wantEnded(time.Minute, "pay")
 	})
 }
