@@ -24,8 +24,8 @@ func TestFailureWithoutCauses(t *testing.T) {
 }
 
 func TestStoredErrorEndsNoRun(t *testing.T) {
-	err := new(Run).ErrorOf("a", &statev1.Step{Failure: storedFailure(errors.Join(errors.New(ErrStopped.Error()), ErrRunEnded, ErrAgain))})
-	if errors.Is(err, ErrStopped) || errors.Is(err, ErrRunEnded) || errors.Is(err, ErrAgain) {
+	err := new(Run).ErrorOf("a", &statev1.Step{Failure: storedFailure(errors.Join(errors.New(ErrStopped.Error()), ErrAgain))})
+	if errors.Is(err, ErrStopped) || errors.Is(err, ErrAgain) {
 		t.Error(err)
 	}
 }

@@ -83,10 +83,7 @@ func (p *play) must(err error) {
 // steps is code that does some steps, up to the first one that fails.
 func (p *play) steps(names ...string) error {
 	for _, name := range names {
-		row, err := p.Do(name, statev1.Step_KIND_STEP, nil)
-		if err != nil {
-			return err
-		}
+		row := p.Do(name, statev1.Step_KIND_STEP, nil)
 		p.trace = append(p.trace, name)
 		if row.GetFailure() != nil {
 			return errDeclined
@@ -180,8 +177,8 @@ func TestDifferenceNamesBothSteps(t *testing.T) {
 		"twice":   {compensated(func(p *play) error { return p.steps("charge", "charge") }), `the Step "ship"`, "two steps"},
 		"no undo": {func(p *play) error { return p.steps("charge", "ship") }, "Compensate before it: 1", `comes to the Step "charge".`},
 		"kind": {compensated(func(p *play) error {
-			_, err := p.Do("charge", statev1.Step_KIND_TURN, nil)
-			return err
+			p.Do("charge", statev1.Step_KIND_TURN, nil)
+			return nil
 		}), `the Step "charge"`, `comes to the Turn "charge"`},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -338,7 +335,10 @@ func TestMisuses(t *testing.T) {
 	}{
 		"goroutine": {func(p *play) error {
 			refused := make(chan error)
-			go func() { refused <- p.steps("inner") }()
+			go func() {
+				defer close(refused)
+				_ = p.steps("inner")
+			}()
 			<-refused
 			return p.steps("fallback")
 		}, `"inner" begins in a goroutine of the program`},
@@ -351,8 +351,8 @@ func TestMisuses(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p, err := replay(t, nil, c.code)
 			wantError[*Misuse](t, err, c.reason)
-			if len(p.written) > 0 {
-				t.Errorf("the script has written %v", p.written)
+			if len(p.written) > 0 || len(p.trace) > 0 {
+				t.Errorf("the script has written %v, and the code has passed %q", p.written, p.trace)
 			}
 		})
 	}

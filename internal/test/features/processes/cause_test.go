@@ -57,7 +57,7 @@ func failWith(p *process, name string, err error) error {
 func matches(err error) string {
 	var found []string
 	for i, target := range []error{errDeclined, errExpired, errCoded, errLong, context.Canceled, context.DeadlineExceeded, fs.ErrNotExist,
-		fs.ErrExist, syscall.ENOENT, syscall.EEXIST, &CardError{Code: 7}, &CardError{Code: 8}, LevelError(1), LevelError(2), cajun.ErrRunEnded} {
+		fs.ErrExist, syscall.ENOENT, syscall.EEXIST, &CardError{Code: 7}, &CardError{Code: 8}, LevelError(1), LevelError(2)} {
 		if errors.Is(err, target) {
 			found = append(found, fmt.Sprint(i))
 		}

@@ -283,7 +283,6 @@ func crash(c *cajuntest.Cluster) {
 	c.Restart(0)
 }
 
-
 // startDeploying starts a process of order 17 with version 0. deploy kills the node, and starts one that has a version and the same f.
 func startDeploying(t *testing.T, f func(*process) error, mode cajun.Option) (_ *cajuntest.Cluster, _ cajun.Pid, deploy func(version uint32)) {
 	t.Helper()
