@@ -31,6 +31,9 @@ type log struct {
 
 func (l *log) add(e script.Entry) {
 	l.rows[e.Name] = e.Row
+	if n := len(l.pending); n > 0 && e.Number != 0 && l.pending[n-1].Number == e.Number { // it has come again
+		l.pending = l.pending[:n-1]
+	}
 	l.pending = append(l.pending, e)
 }
 
@@ -130,7 +133,7 @@ func (w *write) addTo(a Actor, row *statev1.StoredTask, changes []journal.Change
 	for _, e := range slices.Backward(w.entries) {
 		isChanged := slices.ContainsFunc(changes, journal.RemoveStep(number, e.Name).IsAboutSame)
 		// A commit that has reported nothing may have stored the begin, and a later turn the result.
-		isStored := e.Sort == script.Begin && a.Step(number, e.Name).GetBegins() != 0
+		isStored := e.Sort == script.Begin && hasBegin(a.Step(number, e.Name), e.Row)
 		if isChanged || isStored {
 			continue
 		}
@@ -157,6 +160,11 @@ func (w *write) addTo(a Actor, row *statev1.StoredTask, changes []journal.Change
 		changes = append(changes, journal.PutProcess(number, next))
 	}
 	return changes, nil
+}
+
+// hasBegin reports whether a stored row has all that the row of a begin has.
+func hasBegin(stored, begin *statev1.Step) bool {
+	return stored.GetBegins() != 0 && stored.GetCompensatesAfterBegin() >= begin.GetCompensatesAfterBegin()
 }
 
 // rowAfter returns the row of the process after the write, or nil if it stays.

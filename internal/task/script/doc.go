@@ -10,7 +10,8 @@
 //
 //  1. Branches take turns. One runs until it comes to a step or returns. Which one is next follows from the log alone (branch.go).
 //  2. Replay is strict. Entry n of the code must be entry n of the log. A begin has the same name, kind and branch, and follows no fewer
-//     compensations. Anything else is a Difference. Behind the end of the log, the code is free (script.go).
+//     compensations. Anything else is a Difference. Behind the end of the log, the code is free (script.go). Between two entries,
+//     it calls Compensate no less often than the log says (compensate.go).
 //  3. Only the method, its branches and its compensations begin steps. A step in another goroutine, inside of a step, or in a deferred
 //     function of code that is cancelled or panics is a Misuse (code.go).
 //  4. A cancelled branch begins no step. Its open step ends without a result, unless the caller of End gives it one, because its effect is
@@ -23,5 +24,6 @@
 //     requests. The leader waits while one of them runs, so no two run at the same time.
 //   - Between the calls of the leader, each branch waits at a step or has ended.
 //   - Host.Write gets the entries in their order, and none during a replay or after a failure. Each prefix of them is a valid log.
+//     The latest one can come again, with the calls of Compensate behind it.
 //   - Rows are never modified after the host has seen them.
 package script

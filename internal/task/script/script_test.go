@@ -197,6 +197,71 @@ func TestDifferenceNamesBothSteps(t *testing.T) {
 	p.wantOpen("thank")
 }
 
+// Each program makes one call of Compensate that no later step of its branch follows. The replay without it has to stop.
+func TestRemovedCompensationDiffers(t *testing.T) {
+	tail := func(p *play, compensate func()) Code {
+		return func() error {
+			err := p.steps("a")
+			compensate()
+			return err
+		}
+	}
+	for name, c := range map[string]struct {
+		code  func(p *play, compensate func()) error
+		place string
+	}{
+		"beside a branch": {func(p *play, compensate func()) error {
+			return p.all("all", 0, tail(p, compensate), p.branch("b"))
+		}, `after the end of "a"`},
+		"before a branch": {func(p *play, compensate func()) error {
+			return p.all("all", 1, tail(p, compensate), p.branch("b"))
+		}, `before the Step "b"`},
+		"only open step": {func(p *play, compensate func()) error {
+			return p.all("all", 0, tail(p, compensate))
+		}, `after the end of "a"`},
+		"no step": {func(p *play, compensate func()) error {
+			return p.all("all", 0, p.branch("a", "b"), func() error { compensate(); return nil })
+		}, `after the Step "a"`},
+		"no step in the group": {func(p *play, compensate func()) error {
+			_ = p.steps("a")
+			return p.all("all", 0, func() error { compensate(); return nil })
+		}, `after the All "all"`},
+		"not undone yet": {func(p *play, compensate func()) error {
+			_ = tail(p, compensate)()
+			p.Compensate(p.branch("undo b"))
+			return errDeclined
+		}, `before the Step "undo b"`},
+		"end of the method": {func(p *play, compensate func()) error {
+			_ = tail(p, compensate)()
+			return errContinue
+		}, `after the end of "a"`},
+	} {
+		t.Run(name, func(t *testing.T) {
+			withCalls := func(n int) func(*play) error {
+				return func(p *play) error {
+					return c.code(p, func() {
+						for range n {
+							p.Compensate(p.branch())
+						}
+					})
+				}
+			}
+			first := start(t, withCalls(1))
+			first.must(first.endWith("a", true, succeed))
+
+			p, err := replay(t, first.rows, withCalls(0))
+			wantError[*Difference](t, err, "calls of Compensate directly "+c.place)
+			if len(p.written) > 0 {
+				t.Errorf("the replay has written %v", p.written)
+			}
+			for _, calls := range []int{1, 2} {
+				_, err := replay(t, first.rows, withCalls(calls))
+				first.must(err)
+			}
+		})
+	}
+}
+
 func TestSwappedBranchesDiffer(t *testing.T) {
 	first := start(t, func(p *play) error { return p.all("all", 0, p.branch("a"), p.branch("b")) })
 	_, err := replay(t, first.rows, func(p *play) error { return p.all("all", 0, p.branch(), p.branch("a"), p.branch("b")) })
@@ -441,6 +506,9 @@ func randomCode(p *play, number uint64, name string, depth int) Code {
 			if err != nil {
 				return err
 			}
+		}
+		if random.IntN(3) == 0 {
+			p.Compensate(func() error { _ = p.steps("undo" + name + " tail"); return nil })
 		}
 		return nil
 	}

@@ -139,6 +139,7 @@ func (c *conversion) end(s *Step) {
 	case hasEnded && !old.GetIsCancelled() && !isSilent:
 		row = proto.CloneOf(old)
 		row.Begins, row.Compensations = s.Row.GetBegins(), s.Row.GetCompensations()
+		row.CompensatesBeforeBegin, row.CompensatesAfterBegin = s.Row.GetCompensatesBeforeBegin(), s.Row.GetCompensatesAfterBegin()
 		row.First, row.Branch, row.IsCompensation = s.Row.GetFirst(), s.Row.GetBranch(), s.Row.GetIsCompensation()
 	case s.IsLost() && !awaitsChild(s.Row):
 		row.IsCancelled, row.Retry = true, nil
