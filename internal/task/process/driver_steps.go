@@ -305,7 +305,8 @@ func (s *Step) cutUnlessCertain(now int64) {
 		return
 	}
 	row := proto.CloneOf(s.Row)
-	row.Value, row.Failure, row.ResultMessages, row.Retry = nil, nil, nil, nil
+	row.Value, row.Failure, row.Retry = nil, nil, nil
+	row.ResultMessages, row.ResultNumbers = nil, nil
 	row.IsCancelled, row.EndedNanos = true, now
 	s.result, s.isStored = row, false
 }

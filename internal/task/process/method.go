@@ -26,8 +26,8 @@ type Method struct {
 
 	// warned has the arguments of WarnsOnce.
 	warned sync.Map
-	// messages has the *stepresult.Messages of each type of results.
-	messages sync.Map
+	// shapes has the *shape of each type of results.
+	shapes sync.Map
 }
 
 // WarnsOnce returns true only in the first call with a key. It keeps each key, so their number must be bounded.

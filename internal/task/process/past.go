@@ -25,7 +25,7 @@ func pastRow(method *Method, row *statev1.StoredTask, steps map[string]*statev1.
 		s.Name = name
 		s.Value = nil
 		s.Retry = nil
-		s.ResultMessages = nil
+		s.ResultMessages, s.ResultNumbers = nil, nil
 		s.DistinctErrors = nil
 		if s.Failure != nil {
 			s.Failure = &statev1.Failure{Code: s.GetFailure().GetCode()}
