@@ -73,7 +73,7 @@ func (c *Cluster) advance(d time.Duration, maxSteps int) {
 		c.advanced.Add(int64(d))
 		return
 	}
-	for end, step := now+int64(d), 0; ; step++ {
+	for end, step := max(now, c.latest())+int64(d), 0; ; step++ {
 		next := a.finishDue()
 		a.finishTurns()
 		now = c.now()
@@ -158,6 +158,14 @@ func (c *Cluster) newAdvance() *advance {
 func (c *Cluster) now() (latest int64) {
 	for _, n := range c.reachable() {
 		latest = max(latest, engine.PartsOf(n.Runtime()).Actors().Clock.Now())
+	}
+	return latest
+}
+
+// latest returns the time from which the nodes count new waits, or 0 if no node runs. It is ahead of now by the latency of the link.
+func (c *Cluster) latest() (latest int64) {
+	for _, n := range c.reachable() {
+		latest = max(latest, engine.PartsOf(n.Runtime()).Actors().Clock.Latest())
 	}
 	return latest
 }

@@ -106,7 +106,7 @@ func (d *durable) accept(c *call, w *journal.Write) *rpc.Failure {
 // acceptMessage is accept for the message of the call. It only fills the write.
 func (d *durable) acceptMessage(c *call, w *journal.Write, m *statev1.Message, from storedtask.Origin) (fail *rpc.Failure) {
 	if c.task.Kind.SetsTimer() {
-		timer.Describe(m, c.task, d.activation.shard.node.Clock.Now())
+		timer.Describe(m, c.task, d.activation.shard.node.Clock.In(c.task.After))
 	} else if d.isQueued(c.method) {
 		var t queue.Turn
 		from.HoldsMany = c.broadcast != nil || c.task.HoldsMany

@@ -35,7 +35,7 @@ func (t *Turn) Store(o *rpc.Call) *rpc.Failure {
 		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", o.Method.Path(), err)
 	}
 	if o.Task.Kind != link.TaskAccept && o.Task.Kind != link.TaskChildRequest {
-		timer.Describe(m, o.Task, t.call.activation.shard.node.Clock.Now())
+		timer.Describe(m, o.Task, t.call.activation.shard.node.Clock.In(o.Task.After))
 	}
 	return t.change("a message that is stored", func(e *effects) *rpc.Failure {
 		if fail := e.roomToSend(); fail != nil {

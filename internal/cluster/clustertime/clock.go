@@ -74,6 +74,9 @@ type Clock struct {
 	machine stopwatch
 	// offset is the cluster's time at which machine read 0.
 	offset time.Duration
+	// maxOffset bounds the offsets of the other nodes, and latest is the previous result of Latest. See lag.go.
+	maxOffset time.Duration
+	latest    int64
 	// corrected is the sum of the steps by which records have corrected the time, since the first record.
 	corrected time.Duration
 	// record is the latest known record. Its revision is 0 if the record does not exist in the store. The field seen is

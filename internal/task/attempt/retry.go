@@ -42,6 +42,8 @@ type Clock interface {
 	// Now returns the present time in Unix nanoseconds. Until returns the duration from now until such a time.
 	Now() int64
 	Until(at int64) time.Duration
+	// Latest returns a time that no node has passed. A wait that begins with it is not too short, whichever node ends it.
+	Latest() int64
 	// Elapsed returns the nanoseconds since a fixed point. Since returns how much time has certainly passed since
 	// Elapsed returned a value.
 	Elapsed() int64
@@ -166,7 +168,7 @@ func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failu
 		pause = min(pause, left) // the last attempt is at the end of the period
 	}
 	pause = cmp.Or(f.Pause, pause)
-	next.RetryNanos = clock.Now() + int64(pause)
+	next.RetryNanos = clock.Latest() + int64(pause)
 	next.HeldNanos += int64(pause)
 	return next
 }

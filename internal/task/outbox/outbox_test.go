@@ -46,6 +46,7 @@ func (s *fakeShard) Store(_ string, u Update) {
 type fakeClock struct{}
 
 func (fakeClock) Now() int64                    { return time.Now().UnixNano() }
+func (c fakeClock) Latest() int64               { return c.Now() }
 func (fakeClock) Until(at int64) time.Duration  { return time.Until(time.Unix(0, at)) }
 func (c fakeClock) Elapsed() int64              { return c.Now() }
 func (c fakeClock) Since(t int64) time.Duration { return -c.Until(t) }

@@ -90,7 +90,7 @@ func (p *pass) NewRow(w any) (*statev1.Step, error) {
 	r := p.branch.run
 	row := &statev1.Step{BeganNanos: p.Now(), KnowsCauses: true, DistinctErrors: r.Process.DistinctErrors()}
 	if w, ok := w.(*work); ok && w.limit != nil {
-		row.DueNanos = w.limit(r.Process.Clock.Now())
+		row.DueNanos = w.limit(r.Process.Clock.Latest())
 	}
 	return row, nil
 }

@@ -18,6 +18,7 @@ type stillWorld struct{}
 
 func (stillWorld) Now() int64                { return 1 }
 func (stillWorld) Elapsed() int64            { return 1 }
+func (w stillWorld) Latest() int64           { return w.Now() }
 func (stillWorld) Until(int64) time.Duration { return 0 }
 func (stillWorld) Since(int64) time.Duration { return 0 }
 func (stillWorld) Generation() uint64        { return 0 }

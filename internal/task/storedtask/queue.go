@@ -29,7 +29,7 @@ func (r Rules) AddFailure(row *statev1.StoredTask, fail *attempt.Failure) (next 
 		fail.Blocks = q.GetRules().GetStrictOrder()
 		fail.Resumed = q.GetResumedNanos()
 		fail.Waits = fail.Waits || (fail.PausesQueue && !fail.IsFinal) // the element is not the reason
-		if until := r.now() + int64(fail.Pause); fail.PausesQueue && until > q.GetHeldNanos() {
+		if until := r.Outbox.Clock.Latest() + int64(fail.Pause); fail.PausesQueue && until > q.GetHeldNanos() {
 			paused := q.Edit()
 			paused.HeldNanos = until
 			changes = append(changes, journal.PutQueue(method, paused))

@@ -22,12 +22,12 @@ const (
 	Unknown = -1
 )
 
-// Describe writes the name and the due times of a timer into the message that sets it.
-func Describe(m *statev1.Message, task link.Task, now int64) {
+// Describe writes the name and the due times of a timer into the message that sets it. after is the time at which task.After is over.
+func Describe(m *statev1.Message, task link.Task, after int64) {
 	m.Timer, m.EveryNanos, m.Calendar = task.Name, int64(task.Every), task.Calendar
 	m.DueNanos = task.Due
 	if task.Due == 0 && task.Calendar == "" {
-		m.DueNanos = nanos.Add(now, task.After)
+		m.DueNanos = after
 	}
 }
 

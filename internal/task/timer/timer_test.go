@@ -17,7 +17,7 @@ import (
 func set(t *testing.T, task link.Task, old *statev1.StoredTask, now int64, sequence uint64) *statev1.StoredTask {
 	t.Helper()
 	m := &statev1.Message{Method: "M", Payload: []byte("request")}
-	timer.Describe(m, task, now)
+	timer.Describe(m, task, nanos.Add(now, task.After))
 	row, err := timer.New(m, old, now, sequence)
 	if err != nil {
 		t.Fatal(err)
