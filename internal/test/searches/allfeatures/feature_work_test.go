@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 )
 
 const (
@@ -14,14 +15,19 @@ const (
 	workStays     promise = "messages: accepted work never vanishes"
 	workWaits     promise = "messages: work begins only after the commit of its sender"
 	noDeadLetters promise = "messages: work whose handler succeeds leaves no dead letter"
+	noFalseAlarm  promise = "operations: work that has ended is not shown as failing"
 )
 
 // Work checks what holds for messages, timers, elements of queues and processes alike.
 func (catalog) Work() feature {
-	return feature{100, []promise{workEnds, workStays, workWaits, noDeadLetters}, func(w *world, _ *rand.Rand) {
+	return feature{100, []promise{workEnds, workStays, workWaits, noDeadLetters, noFalseAlarm}, func(w *world, _ *rand.Rand) {
 		w.inspections = append(w.inspections, func(ctx context.Context) {
 			letters, err := w.deadLetters(ctx)
 			w.locked(func() { w.expect(noDeadLetters, len(letters) == 0 && err == nil, "%+v, %v", letters, err) })
+		})
+		w.inspections = append(w.inspections, func(ctx context.Context) {
+			failing, err := w.cluster.Client().Runtime().Admin().ListFailingMessages(ctx, new(adminv1.ListFailingMessagesRequest))
+			w.locked(func() { w.expect(noFalseAlarm, len(failing.GetMessages()) == 0 && err == nil, "%v, %v", failing, err) })
 		})
 		w.checks = append(w.checks, func() {
 			for _, q := range w.requests {
