@@ -170,17 +170,15 @@ func (s *Shard) endUnplanned() {
 	}
 }
 
-// goForProcess starts a goroutine of package process. A process that runs needs no entry in the agenda, because this goroutine wakes the
-// actor before it ends.
-func (s *Shard) goForProcess(f func()) {
-	if !invariant.Thorough {
-		s.node.Tasks.Go(f)
-		return
-	}
-
+// goForProcess starts a goroutine of package process. A process that runs needs no entry in the agenda, because work wakes the actor before
+// it returns.
+func (s *Shard) goForProcess(work, idle func()) {
 	s.beginUnplanned()
 	s.node.Tasks.Go(func() {
-		defer s.endUnplanned()
-		f()
+		work()
+		s.endUnplanned()
+		if idle != nil {
+			idle()
+		}
 	})
 }

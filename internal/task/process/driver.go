@@ -19,6 +19,8 @@ type driver struct {
 	version uint32
 	pass    *pass
 	log     log
+	// parked has the passes that have yet to be closed, see parked.go.
+	parked []*pass
 	// stored is the header in the store.
 	stored header
 
@@ -236,7 +238,7 @@ func (d *driver) cancel() error {
 
 // replayAgain replaces the pass by a new one, as after a crash. So tests find code that relies on the memory of a run.
 func (d *driver) replayAgain() error {
-	if err := d.pass.close(); err != nil {
+	if err := cmp.Or(d.closeOrPark(), d.closeReleased()); err != nil {
 		return err
 	}
 	d.pass = newPass(d.Run, d.version, &d.log)
@@ -363,7 +365,7 @@ func (d *driver) findConditions() {
 		_ = p.close() // a run reports a deferred step
 		return
 	}
-	defer p.park()
+	defer d.park(p)
 	for _, of := range p.Open() {
 		if of.Row.GetKind() == statev1.Step_KIND_WAIT {
 			d.ReportCondition(newStep(d.Run, of).newCondition())

@@ -42,12 +42,9 @@ func (d *driver) end(reason error) error {
 
 // closePass ends the code, or parks it at its Waits. A test cluster finds deferred steps with a pass of its own then.
 func (d *driver) closePass() (misuse error) {
-	if len(d.waits) == 0 {
-		return d.pass.close()
-	}
-	d.pass.park()
-	if !d.Process.Replay {
-		return nil
+	misuse = d.closeOrPark()
+	if len(d.waits) == 0 || !d.Process.Replay {
+		return misuse
 	}
 	p := newPass(d.Run, d.version, &log{rows: maps.Clone(d.log.rows)})
 	_ = p.replay() // the run has its end already
@@ -78,11 +75,15 @@ func (d *driver) afterDeferredStep(reason, misuse error) error {
 	if d.Process.Replay && isIdleEnd(reason) {
 		return endOf(misuse)
 	}
+	d.warnOfDeferredStep()
+	return reason
+}
+
+func (d *driver) warnOfDeferredStep() {
 	if d.Method.WarnsOnce("deferred step") {
 		d.Process.Logger.Error("a workflow has a step in a deferred function, and fails if it is cancelled: use Compensate",
 			"kind", d.Method.Spec.Kind.Name, "method", d.Method.Spec.Name)
 	}
-	return reason
 }
 
 // finish sets the end of the run, and returns it. An earlier one holds. But a step in a goroutine that takes the place of a stored one is a
@@ -90,6 +91,9 @@ func (d *driver) afterDeferredStep(reason, misuse error) error {
 func (d *driver) finish(reason error) error {
 	refusal := d.Refusal()
 	_, isMisuse := errors.AsType[*script.Misuse](refusal)
+	if isMisuse && isDifference(reason) {
+		d.Process.noteLeak()
+	}
 
 	d.Mu.Lock()
 	defer d.Mu.Unlock()

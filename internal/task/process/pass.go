@@ -34,6 +34,8 @@ type pass struct {
 	// watchdog and endWatch abandon code that does not come to a step.
 	watchdog *time.Timer
 	endWatch func() bool
+	// released is closed when parked code may end.
+	released chan struct{}
 }
 
 // newPass returns a pass that has not begun. The caller must close it.
@@ -71,15 +73,6 @@ func (p *pass) close() error {
 		return script.DeferredStep(name)
 	}
 	return nil
-}
-
-// park is close for a pass whose conditions other turns may still check. Its deferred functions run only when the process has no use for them.
-func (p *pass) park() {
-	p.endWatch()
-	p.branch.run.Process.Park(p.branch.run.Search != nil, func() {
-		defer time.AfterFunc(closeTime, func() { p.Abandon(ErrStopped) }).Stop()
-		_ = p.Close()
-	})
 }
 
 // NewRow implements script.Host.
