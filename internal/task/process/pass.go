@@ -54,7 +54,7 @@ func (p *pass) replay() error {
 	r := p.branch.run
 	req, err := r.DecodeRequest()
 	if err != nil {
-		return asDifference(err)
+		return err
 	}
 	code := func() (err error) {
 		p.reply, err = r.Method.Code(&p.branch, req)
