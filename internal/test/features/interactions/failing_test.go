@@ -22,6 +22,7 @@ import (
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 type flow = *cajun.Process[*cell]
@@ -155,6 +156,9 @@ func TestFailingWorkIsVisible(t *testing.T) {
 	for name, start := range durableWork {
 		for way, c := range ways {
 			run(t, name+"/"+way, 1, func(w *world) {
+				if way != "stays" {
+					thorough.Slow(w.t, "all ways together take more than a second")
+				}
 				var isMended atomic.Bool
 				start(w, key, func() error {
 					if isMended.Load() {
@@ -293,6 +297,7 @@ func TestHangingStepHasStack(t *testing.T) {
 
 // TestHangsCountAcrossRestarts replaces the node between the attempts.
 func TestHangsCountAcrossRestarts(t *testing.T) {
+	thorough.Slow(t, "it takes a second or more")
 	sorts := maps.Clone(durableWork)
 	sorts["condition"] = func(w *world, key string, f func() error) { startCondition(w, key, 0, func() { w.check(f()) }) }
 	sorts["constructor"] = func(w *world, key string, f func() error) {
