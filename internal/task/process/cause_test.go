@@ -17,14 +17,14 @@ import (
 // TestFailureWithoutCauses has a failure as v0.4.0 stores it.
 func TestFailureWithoutCauses(t *testing.T) {
 	old := &statev1.Step{Failure: &statev1.Failure{Code: uint32(connect.CodeCanceled), Message: context.Canceled.Error()}}
-	err := new(Run).ErrorOf("a", old)
+	err := new(Run).ErrorOf(nil, "a", old)
 	if errors.Is(err, context.Canceled) || errors.As(err, new(*fs.PathError)) || connect.CodeOf(err) != connect.CodeCanceled {
 		t.Error(err)
 	}
 }
 
 func TestStoredErrorEndsNoRun(t *testing.T) {
-	err := new(Run).ErrorOf("a", &statev1.Step{Failure: storedFailure(errors.Join(errors.New(ErrStopped.Error()), ErrAgain))})
+	err := new(Run).ErrorOf(nil, "a", &statev1.Step{Failure: storedFailure(errors.Join(errors.New(ErrStopped.Error()), ErrAgain))})
 	if errors.Is(err, ErrStopped) || errors.Is(err, ErrAgain) {
 		t.Error(err)
 	}
@@ -58,7 +58,7 @@ type CodedError struct{ error }
 func (CodedError) Code() int { return 1 }
 
 func TestInterfaceOfConnectError(t *testing.T) {
-	err := new(Run).ErrorOf("a", &statev1.Step{Failure: storedFailure(CodedError{context.Canceled})})
+	err := new(Run).ErrorOf(nil, "a", &statev1.Step{Failure: storedFailure(CodedError{context.Canceled})})
 	var coded interface{ Code() connect.Code }
 	if !errors.As(err, &coded) || coded.Code() != connect.CodeUnknown {
 		t.Error(err)

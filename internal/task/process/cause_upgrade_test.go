@@ -22,7 +22,7 @@ func TestCausesThatAnOldNodeHasPassed(t *testing.T) {
 		row := &statev1.StoredTask{Message: new(statev1.Message)}
 		p := &Process{Processes: New(Config{Context: context.Background(), Method: func(string) *Method { return nil }})}
 		r := p.newRun(row, map[string]*statev1.Step{"a": failed, "b": tt.other})
-		if errors.Is(r.ErrorOf("a", failed), io.EOF) != tt.want {
+		if errors.Is(r.ErrorOf(nil, "a", failed), io.EOF) != tt.want {
 			t.Errorf("%s: errors.Is is %t", name, !tt.want)
 		}
 	}

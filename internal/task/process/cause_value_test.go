@@ -52,7 +52,7 @@ func restored(cause error) (*Run, *bytes.Buffer, error) {
 	log := new(bytes.Buffer)
 	r := &Run{Closed: make(chan struct{}), Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
 		Process: &Process{Processes: New(Config{Logger: slog.New(slog.NewTextHandler(log, nil))})}}
-	return r, log, r.ErrorOf("a", &statev1.Step{Failure: storedFailure(cause)})
+	return r, log, r.ErrorOf(nil, "a", &statev1.Step{Failure: storedFailure(cause)})
 }
 
 func TestOwnIs(t *testing.T) {

@@ -31,8 +31,8 @@ type driver struct {
 	// changed and retried are Run.Changed and Run.Retried when the driver has last looked at them.
 	changed <-chan struct{}
 	retried int64
-	// isAdmitted is true if the queue allows first attempts. After one has begun, hasAttempted is true, and a pause no longer stops the run.
-	isAdmitted, hasAttempted bool
+	// isAdmitted is true if the queue allows first attempts.
+	isAdmitted bool
 	// idleSince is when the driver has first been idle with idleAt as Run.Latest.
 	idleSince time.Time
 	idleAt    int64

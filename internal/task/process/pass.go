@@ -81,7 +81,7 @@ func (p *pass) NewRow(w any) (*statev1.Step, error) {
 		return nil, TooManySteps()
 	}
 	r := p.branch.run
-	row := &statev1.Step{BeganNanos: p.Now(), KnowsCauses: true, DistinctErrors: r.Process.DistinctErrors()}
+	row := &statev1.Step{BeganNanos: p.Now(), KnowsCauses: true}
 	if w, ok := w.(*work); ok && w.limit != nil {
 		row.DueNanos = w.limit(r.Process.Clock.Latest())
 	}

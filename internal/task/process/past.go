@@ -26,7 +26,7 @@ func pastRow(method *Method, row *statev1.StoredTask, steps map[string]*statev1.
 		s.Value = nil
 		s.Retry = nil
 		s.ResultMessages, s.ResultNumbers = nil, nil
-		s.DistinctErrors = nil
+		s.DistinctErrors, s.FoundCauses = nil, nil
 		if s.Failure != nil {
 			s.Failure = &statev1.Failure{Code: s.GetFailure().GetCode()}
 		}

@@ -4,8 +4,8 @@ import (
 	"context"
 	"crypto/aes"
 	"crypto/des"
+	"encoding/hex"
 	"errors"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -116,28 +116,26 @@ func startAsking(t *testing.T, isLate bool, ask func(error) bool, mode cajun.Opt
 	return c, pid
 }
 
+// TestMovedErrorType changes only a variable with the answer, so the steps alone show no difference.
 func TestMovedErrorType(t *testing.T) {
 	before := questionsFor(aes.KeySizeError(3))
-	after := questionsFor(KeySizeError(3))
 	for name := range before {
-		for when, isLate := range map[string]bool{"at once": false, "late": true} {
-			t.Run(name+" "+when, func(t *testing.T) {
+		for change, after := range map[string]func(error) bool{
+			"moved":   questionsFor(KeySizeError(3))[name],
+			"renamed": questionsFor(hex.InvalidByteError(3))[name],
+		} {
+			t.Run(name+" "+change, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
 					var asksOld atomic.Bool
 					asksOld.Store(true)
-					c, pid := startAsking(t, isLate, func(err error) bool { return (asksOld.Load() && before[name](err)) || after[name](err) }, mode)
+					c, pid := startAsking(t, false, func(err error) bool { return (asksOld.Load() && before[name](err)) || after(err) }, mode)
 
 					asksOld.Store(false)
 					crash(c)
-					l := letter(t, c)
-					for _, want := range []string{"has a stored crypto/aes.KeySizeError", "an alias there", "cajun dead resend"} {
-						if !strings.Contains(l.Reason, want) {
-							t.Error(l.Reason)
-						}
-					}
+					wantStop(t, c, `found a crypto/aes.KeySizeError in the error of "encrypt" before the Sleep "pause"`)
 
 					asksOld.Store(true)
-					must(t, c.Client().Resend(t.Context(), l))
+					c.Advance(time.Hour)
 					if !await(t, pid, "end").GetBoolValue() {
 						t.Error("the answer has changed")
 					}
@@ -147,14 +145,32 @@ func TestMovedErrorType(t *testing.T) {
 	}
 }
 
+// A replay does not run the function of a stored step, so it must not miss the questions of that function.
+func TestQuestionInStepIsNotExpected(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		c, pid := startOne(t, func(p *process) error {
+			err := failWith(p, "encrypt", aes.KeySizeError(3))
+			answer, _ := cajun.Step(p, "ask", func(context.Context, string) (bool, error) { return errors.Is(err, aes.KeySizeError(3)), nil })
+			p.Sleep("pause", 30*time.Second)
+			return setEnd(p, answer)
+		}, mode)
+		time.Sleep(10 * time.Second)
+		crash(c)
+		if !await(t, pid, "end").GetBoolValue() {
+			t.Error("the cause is not found")
+		}
+	})
+}
+
 // TestOtherErrorTypeWithSameName has unchanged code, whose answer stays false after a crash.
 func TestOtherErrorTypeWithSameName(t *testing.T) {
 	for name, tt := range map[string]struct {
 		questions map[string]func(error) bool
 		isLate    bool
 	}{
-		"same text":  {questionsFor(KeySizeError(3)), false},
-		"other text": {questionsFor(des.KeySizeError(3)), true},
+		"same text":       {questionsFor(KeySizeError(3)), false},
+		"same text, late": {questionsFor(KeySizeError(3)), true},
+		"other text":      {questionsFor(des.KeySizeError(3)), true},
 	} {
 		for question, ask := range tt.questions {
 			t.Run(name+" "+question, func(t *testing.T) {
