@@ -223,7 +223,11 @@ func (x *text) message(m protoreflect.Message) string {
 		switch v := m.Get(f); {
 		case f.IsMap():
 			for key, value := range v.Map().Range {
-				values = append(values, key.String()+"="+x.words(value.String()))
+				described := x.words(value.String())
+				if f.MapValue().Kind() == protoreflect.MessageKind {
+					described = x.message(value.Message())
+				}
+				values = append(values, key.String()+"="+described)
 			}
 			slices.Sort(values)
 		case f.IsList():
@@ -261,7 +265,7 @@ func (x *text) value(f protoreflect.FieldDescriptor, v protoreflect.Value) strin
 		if v.Uint() > 2 {
 			return fmt.Sprint(x.random("birth", v.Uint()|1), "/", v.Uint()&1)
 		}
-	case "site", "transaction", "running_epoch":
+	case "transaction", "running_epoch":
 		return x.random(name, v.Interface())
 	case "request_hash", "request_digest": // some requests contain random values
 		return "set"
