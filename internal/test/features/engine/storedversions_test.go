@@ -51,22 +51,19 @@ func storeCollections(t *testing.T, v *versions, supported declared.Versions) {
 }
 
 func TestWorkflowsWithUnsupportedVersionAreReported(t *testing.T) {
-	const (
-		all   = "[test.Bill/Collect: 2 processes, 1 dead letter]"
-		begun = "[test.Bill/Collect: 1 process, 1 dead letter]"
-	)
+	const begun = "[test.Bill/Collect: 1 process, 1 dead letter]" // any version can run the workflow without a step
 	type supports = declared.Versions
 	for name, c := range map[string]struct {
 		before, after supports
 		want          string
 	}{
 		"first version":         {supports{}, supports{To: 1}, "[]"},
-		"version 0 is dropped":  {supports{}, supports{From: 1, To: 1}, all},
+		"version 0 is dropped":  {supports{}, supports{From: 1, To: 1}, begun},
 		"next version":          {supports{From: 1, To: 1}, supports{From: 1, To: 2}, "[]"},
 		"oldest version raised": {supports{From: 1, To: 1}, supports{From: 2, To: 2}, begun},
 		"unused version ends":   {supports{From: 1, To: 2}, supports{From: 2, To: 2}, "[]"},
 		"rollback":              {supports{From: 1, To: 2}, supports{From: 1, To: 1}, begun},
-		"rollback to version 0": {supports{To: 1}, supports{}, all},
+		"rollback to version 0": {supports{To: 1}, supports{}, begun},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -97,14 +94,14 @@ func TestNodeCountsWorkflowsByVersion(t *testing.T) {
 		storeCollections(t, v, declared.Versions{})
 		_, program := billsWith(declared.Versions{To: 1})
 
-		unversioned, first := declared.Versions{}.Part("Collect"), declared.Versions{From: 1, To: 1}.Part("Collect")
+		zero, first := declared.Versions{}.Part("Collect"), declared.Versions{From: 1, To: 1}.Part("Collect")
 		reply, err := v.mustStart(program).Runtime().Admin().GetStateSchemas(t.Context(),
-			&adminv1.GetStateSchemasRequest{Kind: "test.Bill", Count: []string{string(unversioned), string(first)}})
+			&adminv1.GetStateSchemasRequest{Kind: "test.Bill", Count: []string{string(zero), string(first)}})
 		found := reply.GetStoredWork()
 		if err != nil || !reply.GetCountsVersions() || len(found) != 1 {
 			t.Fatalf("got %v, %v", found, err)
 		}
-		if found[0].GetPart() != string(unversioned) || storedwork.Text(found[0]) != "2 processes, 1 dead letter" {
+		if found[0].GetPart() != string(zero) || storedwork.Text(found[0]) != "1 process, 1 dead letter" {
 			t.Errorf("got %v", found)
 		}
 	})

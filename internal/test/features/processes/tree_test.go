@@ -267,7 +267,7 @@ func (f *forest) check() {
 		expect(randomprocess.NothingStuck, false, "%+v, %v", letter, err)
 	}
 	never := func(string) bool { return false }
-	f.ledger.Check(randomprocess.Judge{Expect: expect, IsDeleted: never, IsHeld: never})
+	f.ledger.Check(randomprocess.Judge{Expect: expect, IsDeleted: never})
 	if f.t.Failed() {
 		programs := f.ledger.String()
 		f.mu.Lock()

@@ -46,7 +46,6 @@ func (catalog) Sagas() feature {
 		})
 		w.checks = append(w.checks, func() {
 			w.ledger.Check(randomprocess.Judge{IsDeleted: func(key string) bool { return w.store.isDeletedAfter(key, 0) },
-				IsHeld: func(key string) bool { return len(w.holds[key]) > 0 },
 				Expect: func(p string, holds bool, format string, arguments ...any) {
 					w.expect(promise(p), holds, format, arguments...)
 				}})

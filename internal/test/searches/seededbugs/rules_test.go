@@ -79,7 +79,7 @@ func TestFailures(t *testing.T) {
 		}, []string{"nothing has happened", "the scenario has not returned"}},
 		{"ProcessHangs", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return <-make(chan error) })))
-		}, []string{"work of Order/17 has been due", "a goroutine in chan receive"}},
+		}, []string{"Order/17.Fulfil still fails", "has been outside of steps for 1m0s"}},
 		{"ProcessHangsBesidePoller", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return <-make(chan error) })))
 			s.Worker("relay", func(ctx context.Context) {
@@ -87,7 +87,7 @@ func TestFailures(t *testing.T) {
 					_ = s.Outside(ctx, "fetch", func() {})
 				}
 			})
-		}, []string{"work of Order/17 has been due"}},
+		}, []string{"work of Order/17 has been due", "a goroutine in chan receive"}},
 		{"DeadLetter", "1", func(s *cajuntest.Sim) {
 			fulfil(s, s.Start(1, orders(func(*process) error { return cajun.Final(errors.New("declined")) })))
 		}, []string{"Order/17.Fulfil is a dead letter", "declined", "AllowDeadLetters"}},

@@ -16,22 +16,21 @@ const (
 	Compensated    = "processes: each effect of cancelled or failed code is compensated"
 	NotCompensated = "processes: code that has succeeded is not compensated"
 	UndoIsLater    = "processes: a compensation follows the effect of its step or child, and later compensations"
-	DeferredRun    = "processes: the deferred steps of cancelled code run"
 	RunsAgree      = "processes: all runs have the same results and variables"
 	NothingStuck   = "processes: each one ends, also after its cancellation"
 )
 
 // Promises returns all of them.
 func Promises() []string {
-	return []string{RunsOnce, EndIsAnswered, CancelStops, Compensated, NotCompensated, UndoIsLater, DeferredRun, RunsAgree, NothingStuck}
+	return []string{RunsOnce, EndIsAnswered, CancelStops, Compensated, NotCompensated, UndoIsLater, RunsAgree, NothingStuck}
 }
 
 // Judge is what the checks need from the test.
 type Judge struct {
 	// Expect gets each check of a promise.
 	Expect func(promise string, holds bool, format string, arguments ...any)
-	// IsDeleted reports whether an actor was deleted at any time, and IsHeld whether an import has held it.
-	IsDeleted, IsHeld func(key string) bool
+	// IsDeleted reports whether an actor was deleted at any time.
+	IsDeleted func(key string) bool
 }
 
 // Check checks what the processes have done. They must have ended.
@@ -48,18 +47,10 @@ func (l *Ledger) Check(j Judge) {
 			l.checkProcess(j, g)
 		}
 		j.Expect(NothingStuck, g.runs <= mostRuns, "%v has run %d times", g, g.runs)
-		hasNoFault := l.SeesFaults && l.faults == 0
-		isHeld := j.IsHeld(g.Key)
 		for _, n := range g.nodes {
 			j.checkAttempts(n)
 			j.checkVariables(n)
 			j.checkOrder(n)
-			// After a crash, the code may end before the block, unless that has a result. After a hold, an attempt of a step is enough.
-			b := n.in
-			isReached := b.hasResult || (hasNoFault && (b.hasAttempt || (b.isEntered && !isHeld)))
-			if n == b.deferred && !g.hasVersion && isReached && !b.hasReturned && !j.IsDeleted(g.Key) {
-				j.Expect(DeferredRun, n.hasEffect(), "%s has had no effect in %v", n.name, g)
-			}
 		}
 	}
 }
@@ -148,13 +139,13 @@ func (j Judge) checkAttempts(n *node) {
 
 // checkVariables checks that the attempts of a node, and the runs that have passed a Turn, all came after the same results.
 //
-// With a version, the commit of a Turn also stores the results before it. An attempt that is rolled back has had no effect, and a crash may
+// The commit of a Turn also stores the results before it. An attempt that is rolled back has had no effect, and a crash may
 // have lost these results with it. So only the stored attempt counts.
 func (j Judge) checkVariables(n *node) {
 	var all []string
 	for _, a := range n.attempts {
 		isRolledBack := n.sort == sortTurn && (a.isStored == nil || !a.isStored())
-		if !isRolledBack || !n.of.hasVersion {
+		if !isRolledBack {
 			all = append(all, a.seen)
 		}
 	}

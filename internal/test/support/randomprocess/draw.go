@@ -41,8 +41,6 @@ type Program struct {
 	// nodes has those of all its blocks.
 	nodes []*node
 	runs  int
-	// hasVersion is true if it runs as a workflow with a version.
-	hasVersion bool
 	// latest is the latest end that its code has returned, or nil.
 	latest *end
 }
@@ -50,13 +48,9 @@ type Program struct {
 // A block is the code of a program, a branch or a compensation.
 type block struct {
 	nodes []*node
-	// deferred is a step, or nil.
-	deferred *node
-	outer    *block
+	outer *block
 	// undoesBranch is true for a compensation that a branch has added.
 	undoesBranch bool
-	// These tell what any run has done in it.
-	isEntered, hasAttempt, hasResult, hasReturned bool
 }
 
 type sort string
@@ -84,7 +78,7 @@ type node struct {
 	// failures is the number of the attempts that fail. With hasOptions, the step has fewer attempts and a timeout.
 	failures                        int
 	isFinal, hasOptions, isStubborn bool
-	// goesOn is true if the block ignores the error. isShielded is true in compensations and deferred functions.
+	// goesOn is true if the block ignores the error. isShielded is true in compensations.
 	goesOn, isShielded bool
 	branches           []*block
 	child              *Program
@@ -134,9 +128,6 @@ func (d draft) program(p *process) *Program {
 func (d draft) block() *block {
 	b := &block{outer: d.in}
 	d.in = b
-	if !d.isShielded && d.IntN(6) == 0 {
-		b.deferred = d.sureStep()
-	}
 	for range 1 + d.IntN(3) {
 		n := d.node()
 		b.nodes = append(b.nodes, n)
@@ -228,9 +219,6 @@ func (g *Program) String() string {
 
 func (b *block) String() string {
 	var texts []string
-	if b.deferred != nil {
-		texts = append(texts, fmt.Sprint("defer ", b.deferred))
-	}
 	for _, n := range b.nodes {
 		texts = append(texts, n.String())
 	}

@@ -44,7 +44,7 @@ type process struct {
 	// parent is the Await of a child, or nil. isDoomed is true if its caller must cancel it.
 	parent   *node
 	isDoomed bool
-	// starts has what its runs have got from Process.Started. storedStarts has those that are known to be stored: with a version, the code
+	// starts has what its runs have got from Process.Started. storedStarts has those that are known to be stored: the code
 	// can run up to its first step for a start whose commit then fails.
 	starts, storedStarts map[time.Time]bool
 	// isStarted is true if its start is known to be stored. isCancelled is true if somebody has tried to cancel it with its key.
@@ -109,7 +109,6 @@ func (l *Ledger) beginRun(id int64, started time.Time, version int) (g *Program)
 	l.locked(func() {
 		g = l.programs[id]
 		g.runs++
-		g.hasVersion = version > 0
 		if g.starts == nil {
 			g.starts = map[time.Time]bool{}
 			g.storedStarts = map[time.Time]bool{}
@@ -147,9 +146,6 @@ func (l *Ledger) beginAttempt(n *node, seen, key string) *attempt {
 	l.locked(func() {
 		l.events++
 		n.attempts = append(n.attempts, a)
-		for b := n.in; b != nil && n.sort == sortStep; b = b.outer {
-			b.hasAttempt = true
-		}
 		a.number = len(n.attempts)
 		a.faults = l.faults
 		a.began = l.events

@@ -60,9 +60,6 @@ func Run[A any](l *Ledger, h Host[A], p *cajun.Process[A], id int64) (int64, err
 	if g == nil {
 		return 0, cajun.Final(errors.New("the program has too many runs"))
 	}
-	if p.Version() == 0 {
-		l.noteStored(g, p.Started())
-	}
 	if g.Method == Saga { // otherwise an error would make it a dead letter
 		p.Compensate(func(*cajun.Process[A]) error { return nil })
 	}
@@ -78,10 +75,6 @@ func Run[A any](l *Ledger, h Host[A], p *cajun.Process[A], id int64) (int64, err
 }
 
 func (r runner[A]) block(p *cajun.Process[A], b *block, v *variables) error {
-	r.locked(func() { b.isEntered = true })
-	if b.deferred != nil && p.Version() == 0 { // a workflow with a version has no deferred steps
-		defer func() { _ = r.node(p, b.deferred, v) }()
-	}
 	var err error
 	for i := 0; i < len(b.nodes) && err == nil; i++ {
 		err = r.node(p, b.nodes[i], v)
@@ -89,7 +82,6 @@ func (r runner[A]) block(p *cajun.Process[A], b *block, v *variables) error {
 			err = nil
 		}
 	}
-	r.locked(func() { b.hasReturned = true })
 	return err
 }
 
@@ -134,18 +126,13 @@ func (r runner[A]) node(p *cajun.Process[A], n *node, v *variables) (err error) 
 		r.noteStored(n.of, started)
 	}
 	v.see(n, result, err)
-	r.locked(func() {
-		for b := n.in; b != nil; b = b.outer {
-			b.hasResult = true
-		}
-	})
 	return err
 }
 
 func (r runner[A]) branches(p *cajun.Process[A], n *node, v *variables) (err error) {
 	var inner []*variables
 	var branches []func(*cajun.Process[A]) error
-	// With a version, branches take turns. So one that returns after the error of another is cancelled, even if it returns nil.
+	// Branches take turns. So one that returns after the error of another is cancelled, even if it returns nil.
 	hasFailed := false
 	for _, b := range n.branches {
 		own := v.inner()
@@ -153,7 +140,7 @@ func (r runner[A]) branches(p *cajun.Process[A], n *node, v *variables) (err err
 			own.see(n, "entered")
 			err := r.block(p, b, own)
 			own.hasSucceeded = err == nil && !hasFailed
-			if err != nil && p.Version() != 0 {
+			if err != nil {
 				hasFailed = true
 			}
 			return err
