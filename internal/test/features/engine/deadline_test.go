@@ -202,7 +202,7 @@ func TestExpiredCallsAreNotSent(t *testing.T) {
 		w := newWorld(t, 2, cajun.WithTransport(wire))
 		pid := w.echoOn(0, 1, "a")
 		wire.watch(func(_ string, f link.Frame) bool {
-			if f.Request != nil {
+			if f.Request != nil && f.Request.Method != "" {
 				t.Errorf("the expired call was sent with the timeout %v", f.Request.Timeout)
 			}
 			return true

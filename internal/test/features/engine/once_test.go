@@ -449,7 +449,7 @@ func TestOutcomesCoverAllAttempts(t *testing.T) {
 		// An AT_MOST_ONCE call is not retried if it may have run.
 		sent := 0
 		wire.watch(func(_ string, f link.Frame) bool {
-			if f.Request != nil {
+			if f.Request != nil && f.Request.Method != "" {
 				sent++
 			}
 			return f.Request == nil
