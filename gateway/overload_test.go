@@ -33,7 +33,11 @@ func runAt(h http.Handler, kind, key, contentType, body string, headers ...strin
 	r := httptest.NewRequest(http.MethodPost, "/actors/"+key+"/"+kind+"/Run", strings.NewReader(body))
 	r.Header = http.Header{"Content-Type": {contentType}, "Connect-Timeout-Ms": {"1000"}, "Grpc-Timeout": {"1000000u"}, "Origin": {"https://shop.example"}}
 	for i := 0; i < len(headers); i += 2 {
-		r.Header.Set(headers[i], headers[i+1])
+		if headers[i+1] == "" {
+			r.Header.Del(headers[i])
+		} else {
+			r.Header.Set(headers[i], headers[i+1])
+		}
 	}
 	w := httptest.NewRecorder()
 	h.ServeHTTP(w, r)

@@ -200,8 +200,8 @@ func TestTimeline(t *testing.T) {
 	c.want(0, "processes show Account/results-1 Work --token data,hidden", `list step .*result: \[{.*"owner":"Ada"`, `text step .*2J`, "!\u009b")
 	c.want(0, "processes show Account/results-1 Work -o json", "!1234567890", `"status": "STATUS_NOT_NEEDED"`)
 	c.want(0, "processes Account/results-1", `slow \S+ ago not needed`, "!timed out", "!Ada")
-	c.want(0, "processes show Account/long-1 Work", `\(131 earlier steps\).*\nis new: 131 `)
-	c.want(0, "processes show Account/long-1 Work -L 220", `\(11 earlier steps\).*\nis new: 11 (?s:.*)is new: 30 .*\nis new: 31 `)
+	c.want(0, "processes show Account/long-1 Work", `\(131 earlier steps\).*\n131 turn `)
+	c.want(0, "processes show Account/long-1 Work -L 220", `\(11 earlier steps\).*\n11 turn (?s:.*)\n30 turn .*\n31 turn `)
 	list := c.want(0, "processes Account --status dead")
 	if n := strings.Count(list, " Work "); n != 70 {
 		t.Errorf("the list has %d dead letters", n)
