@@ -136,7 +136,9 @@ func slowCallers(kind string) map[string]func(*testing.T, *cajun.Node) func() bo
 	return map[string]func(*testing.T, *cajun.Node) func() bool{
 		"Connect": func(_ *testing.T, node *cajun.Node) func() bool {
 			h := gateway.NewHandler(node)
-			return func() bool { return runAt(h, kind, "a", "application/json", request, "Connect-Timeout-Ms", "").StatusCode == http.StatusOK }
+			return func() bool {
+				return runAt(h, kind, "a", "application/json", request, "Connect-Timeout-Ms", "").StatusCode == http.StatusOK
+			}
 		},
 		"gRPC": func(_ *testing.T, node *cajun.Node) func() bool {
 			h := gateway.NewHandler(node)

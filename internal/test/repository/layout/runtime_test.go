@@ -37,7 +37,7 @@ var reachIntoGo = map[string][]string{
 	// The search for deadlocks finds the step that a goroutine runs.
 	"internal/base/goroutineid/id.go": {stacks},
 
-	// Replay with a version refuses steps outside of its own goroutines, and during a panic.
+	// The replay refuses steps outside of its own goroutines, and during a panic.
 	"internal/task/script/code.go": {frames},
 
 	// Old generated code does not list the methods of its Pids.

@@ -185,7 +185,7 @@ type VersionServiceClient interface {
 	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
 	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
 	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
-	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
+	// RewindProcess drops a step of a process, and all steps that have begun after it. The process then runs again, also if
 	// it was a dead letter. No compensation runs for the dropped steps.
 	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
 }
@@ -204,7 +204,7 @@ type VersionServiceHandler interface {
 	MoveProcesses(context.Context, *v1.MoveProcessesRequest) (*v1.MoveProcessesResponse, error)
 	// PlanRewind tells what RewindProcess would drop, or why it would refuse.
 	PlanRewind(context.Context, *v1.PlanRewindRequest) (*v1.PlanRewindResponse, error)
-	// RewindProcess drops a step of a process with a version, and all steps that have begun after it. The process then runs again, also if
+	// RewindProcess drops a step of a process, and all steps that have begun after it. The process then runs again, also if
 	// it was a dead letter. No compensation runs for the dropped steps.
 	RewindProcess(context.Context, *v1.RewindProcessRequest) (*v1.RewindProcessResponse, error)
 }
