@@ -85,6 +85,9 @@ func (a *activation) constructionFailure(c *call, err error) *rpc.Failure {
 		fail = c.abandonedAttempt(fail, code.guard)
 		fail.NotActivated = true
 	}
+	if isStoredWork && rpc.IsLasting(fail.Err()) { // the code is about the actor, and would look like a refusal of the work
+		fail.Code = connect.CodeInternal
+	}
 	return fail
 }
 

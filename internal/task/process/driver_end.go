@@ -81,7 +81,8 @@ func (d *driver) afterDeferredStep(reason, misuse error) error {
 
 func (d *driver) warnOfDeferredStep() {
 	if d.Method.WarnsOnce("deferred step") {
-		d.Process.Logger.Error("a workflow has a step in a deferred function, and fails if it is cancelled: use Compensate",
+		d.Process.Logger.Error("a workflow has a step in a deferred function, and fails if it is cancelled: use Compensate, and also "+
+			"call the step before the successful return",
 			"kind", d.Method.Spec.Kind.Name, "method", d.Method.Spec.Name)
 	}
 }

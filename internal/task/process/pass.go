@@ -136,7 +136,8 @@ func (p *pass) Watch(codeRuns bool) {
 	default:
 		p.watchdog = time.AfterFunc(stuckTime, func() {
 			p.Abandon(fmt.Errorf("the code of the process has been outside of steps for %v: put slow work into a step. Branches take "+
-				"turns, so they must not wait for each other at a channel or a lock", stuckTime))
+				"turns, so they must not wait for each other at a channel or a lock. A replay can run beside an earlier run, so hold no "+
+				"lock across a step", stuckTime))
 		})
 	}
 }

@@ -207,7 +207,8 @@ func (c *conversion) winner(g *group) *branch {
 			return b
 		}
 	}
-	if old.GetEndedNanos() != 0 && !isAllowed && (isDecided || !hasSucceeded) {
+	lacksSuccess := old.GetEndedNanos() != 0 && !isAllowed && !hasSucceeded
+	if isDecided || lacksSuccess { // no operator can allow another decision, because the stored one has cancelled branches
 		c.x.fail(c.difference(Entry{Sort: End, Name: g.name, Row: old}.String(), "ends it in another way"))
 		return nil
 	}
@@ -306,7 +307,7 @@ func (c *conversion) check() error {
 			}
 		case !c.mayMiss(old):
 			return c.difference(Entry{Sort: Begin, Name: name, Row: old}.String(), code)
-		case hasResult(old):
+		case hasResult(old) && old.GetFailure() == nil: // as in a log, a Resend keeps no error
 			x.steps[name] = proto.CloneOf(old)
 			x.steps[name].Begins, x.steps[name].Ends = 0, 0
 		}

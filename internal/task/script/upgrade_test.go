@@ -58,6 +58,14 @@ func TestConvert(t *testing.T) {
 		return p.steps(fmt.Sprint("won by ", winner))
 	}
 
+	// This All had failed in its first branch, so the other one was cancelled.
+	failed := oldSteps("all", "a")
+	failed["all"].Kind, failed["all"].Value = statev1.Step_KIND_ALL, []byte("0")
+	failed["a"].First, failed["a"].Failure = "all", &statev1.Failure{Code: 1}
+	ignoresError := func(p *play) error {
+		return p.all("all", 1, func() error { _ = p.steps("a"); return nil }, func() error { return p.all("inner", 0, p.branch("b")) })
+	}
+
 	for name, c := range map[string]struct {
 		old        Old
 		code       func(*play) error
@@ -68,6 +76,7 @@ func TestConvert(t *testing.T) {
 		"renamed step":         {old: Old{Steps: oldSteps("book", "pay")}, code: inOrder("book", "charge"), stop: `the Step "pay", but the code comes to "charge"`},
 		"allowed":              {old: Old{Steps: oldSteps("book", "pay"), Allowed: 20}, code: inOrder("book", "charge"), want: "[book] charge"},
 		"removed compensation": {old: Old{Steps: compensated}, code: inOrder("book", "pay"), stop: "calls of Compensate before it: 1"},
+		"another decision":     {old: Old{Steps: failed, Allowed: 20}, code: ignoresError, stop: "ends it in another way"},
 		"stored winner":        {old: Old{Steps: race}, code: first, want: "[slow fast] won by 1"},
 
 		"guard ahead":              {old: Old{Steps: oldSteps("book")}, code: guarded, want: "[book] fee"},
@@ -85,5 +94,18 @@ func TestConvert(t *testing.T) {
 				t.Errorf("the result is %q and %v, want a stop with %q", got, err, c.stop)
 			}
 		})
+	}
+}
+
+// TestConvertKeepsNoLaterError has a dead letter with two errors, of which Resend has removed the first. A log would repeat both steps, too.
+func TestConvertKeepsNoLaterError(t *testing.T) {
+	stored := oldSteps("b", "c")
+	stored["c"].Failure = &statev1.Failure{Code: 1}
+	p := newPlay(t, nil)
+	old := Old{Steps: stored, AfterErrors: []*statev1.StoredTask_Span{{FromNanos: 1, ToNanos: 30}}}
+	kept, err := p.Convert(old, func() error { return p.steps("a", "b", "c") })
+	p.must(err)
+	if kept["b"] == nil || kept["c"] != nil {
+		t.Errorf("the conversion keeps %v", kept)
 	}
 }

@@ -154,7 +154,7 @@ func TestDeploymentAfterHold(t *testing.T) {
 					err := d.charge(p)
 					announce()
 					time.Sleep(5 * time.Millisecond)
-					return errors.Join(err, d.step(p, "deliver", 0))
+					return errors.Join(err, d.step(p, "deliver", 10*time.Second)) // it may begin before the hold, but does not end
 				}, cajun.WithProcessReplay(false), cajun.WithState(store.open()))
 				d.want(t, time.Second, "charge")
 				store.isArmed.Store(moment == "failed commit")

@@ -9,8 +9,10 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
+	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // An inbound interceptor refuses the start of a child. The parent gets that error as soon as no attempt follows.
@@ -74,4 +76,30 @@ func TestRefusedChildFailsParent(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestFailedActivationDoesNotRefuseChild has a constructor whose own token has expired for a while. That says nothing about the start.
+func TestFailedActivationDoesNotRefuseChild(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		renewed := time.Now().Add(3 * time.Second)
+		construct := func(self *cajun.Self, state *structpb.Struct) (*order, error) {
+			if self.Key() == "child" && time.Now().Before(renewed) {
+				return nil, connect.NewError(connect.CodeUnauthenticated, "the token has expired")
+			}
+			return newOrder(self, state)
+		}
+		parent := replying(func(p *process, n int64) (int64, error) {
+			reply, err := cajun.Await(p, "child", agent(p, "child").Shared, number(n))
+			return reply.GetValue(), err
+		})
+		child := replying(func(_ *process, n int64) (int64, error) { return n + 1, nil })
+		c := neutral.Start(t, 3, cajun.HostWithState(agents, construct, cajun.HandleProcessWithReply(plan, parent.run),
+			cajun.HandleProcessWithReply(shared, child.run)))
+
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		if reply, err := agent(c.Client(), "parent").Plan(ctx, number(1)); reply.GetValue() != 2 {
+			t.Errorf("the parent returns %v and %v", reply, err)
+		}
+	})
 }
