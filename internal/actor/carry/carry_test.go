@@ -113,7 +113,7 @@ func inherits[T any](t *testing.T, name string, value T, want bool) {
 		topic topic
 	}
 	next := hold[*helper](nil)
-	new(carry.Carrier).Carry(hold(&helper{value: value}), next, nil)
+	new(carry.Carrier).Carry(hold(&helper{value: value, topic: topic{}}), next, nil)
 	if got := next.value != nil; got != want {
 		t.Errorf("a helper with %s: inherited is %v", name, got)
 	}

@@ -45,14 +45,6 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// wantReason fails unless the latest run of order 17 has failed with this text.
-func wantReason(t *testing.T, c *cajuntest.Cluster, text string) {
-	t.Helper()
-	if reason := failureIn(t, c, orders, "17"); !strings.Contains(reason, text) {
-		t.Fatalf("the reason is %q, want %q in it", reason, text)
-	}
-}
-
 // wantStop waits until the process of order 17 has stopped at a difference in its code, with all these texts in its reason.
 func wantStop(t *testing.T, c *cajuntest.Cluster, texts ...string) {
 	t.Helper()

@@ -8,7 +8,6 @@ import (
 	"testing"
 	"time"
 
-	"golang.org/x/sync/errgroup"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
@@ -48,14 +47,6 @@ func (s *services) pages(p *process) (err error) {
 		err = s.slow(p, "page "+fmt.Sprint(i), time.Second)
 	}
 	return err
-}
-
-func together(fs ...func() error) error {
-	var g errgroup.Group
-	for _, f := range fs {
-		g.Go(f)
-	}
-	return g.Wait()
 }
 
 // want lets some time pass, and compares the calls of services.

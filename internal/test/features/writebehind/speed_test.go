@@ -221,7 +221,8 @@ func TestQueueWithRateRunsBesideTicks(t *testing.T) {
 			w.must(w.room("a").Round(w.Context(), &move{Points: points}))
 		}
 
-		pass((rounds + 1) * time.Second)
+		// The rate counts a run until it has left. It commits its begin, its turn and its end, each behind up to three commits of ticks.
+		pass(rounds * (time.Second + 3*4*tick))
 		if got := w.store.score("a") / points; got != rounds {
 			w.Errorf("%d workflows have run, want %d", got, rounds)
 		}
