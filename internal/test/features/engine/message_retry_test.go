@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -272,8 +273,12 @@ func TestManyFailingMessages(t *testing.T) {
 				}
 				before := len(o.times())
 				during(4 * time.Minute)
-				if n := len(o.times()) - before; n < 2*many || n > 10*many {
-					t.Errorf("%d runs of the handler in four minutes, want 2 to 10 for each message", n)
+				most := 10
+				if way == "outside" { // the messages keep their order, so older ones get extra attempts before each retry
+					most = 5 * (1 + attempt.MaxExtraFailures)
+				}
+				if n := len(o.times()) - before; n < 2*many || n > most*many {
+					t.Errorf("%d runs of the handler in four minutes, want 2 to %d for each message", n, most)
 				}
 				storedBy[way](t, w, counterFrom(w.Node(0), senders[0]), target, &probev1.AddRequest{Amount: 10000})
 				during(time.Second)

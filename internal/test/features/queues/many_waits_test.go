@@ -4,8 +4,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -26,24 +24,21 @@ func (w world) setOpen(ctx context.Context, isOpen bool) error {
 // awaitingOpen returns a process with some waits for an hour, whose results have a size. It fails if the time of one is over.
 func awaitingOpen(waits, size int) func(*cajun.Process[*queues.Worker], *queuesv1.Job) error {
 	return func(p *cajun.Process[*queues.Worker], _ *queuesv1.Job) error {
-		var all sync.WaitGroup
-		var missed atomic.Bool
-		wait := func(i int) {
-			if _, ok := cajun.Wait(p, fmt.Sprint("open ", i), time.Hour, func(a *queues.Worker) (string, bool) {
-				return strings.Repeat("x", size), a.State.GetIsOpen()
-			}); !ok {
-				missed.Store(true)
+		branches := make([]func(*cajun.Process[*queues.Worker]) error, waits)
+		for i := range branches {
+			branches[i] = func(p *cajun.Process[*queues.Worker]) error {
+				if _, ok := cajun.Wait(p, fmt.Sprint("open ", i), time.Hour, func(a *queues.Worker) (string, bool) {
+					return strings.Repeat("x", size), a.State.GetIsOpen()
+				}); !ok {
+					return cajun.Final(errAway)
+				}
+				return nil
 			}
 		}
-		for i := 1; i < waits; i++ {
-			all.Go(func() { wait(i) })
+		if waits == 1 {
+			return branches[0](p)
 		}
-		wait(0)
-		all.Wait()
-		if missed.Load() {
-			return cajun.Final(errAway)
-		}
-		return nil
+		return cajun.All(p, "all", 0, branches...)
 	}
 }
 
@@ -57,7 +52,7 @@ func storesOtherChange(ctx context.Context, a *queues.Worker) error {
 func TestAllWaitsSeeChangeThatIsTakenBack(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
 	for name, load := range map[string]struct{ processes, waits, size int }{
-		"processes": {100, 1, 1}, "goroutines": {1, 150, 1}, "large results": {4, 1, 60_000},
+		"processes": {100, 1, 1}, "branches": {1, 150, 1}, "large results": {4, 1, 60_000},
 	} {
 		for _, way := range []string{"calls", "crash", "late", "late with a hook", "transactions"} {
 			t.Run(name+"/"+way, func(t *testing.T) {
