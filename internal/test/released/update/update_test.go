@@ -23,7 +23,7 @@ import (
 )
 
 // TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns all of them to the
-// released version. Clients of both versions make calls and keep watches open all the time. No call may fail, and
+// released version, and upgrades again. Clients of both versions make calls and keep watches open all the time. No call may fail, and
 // each one must have its effect once.
 func TestRollingUpdate(t *testing.T) {
 	besideNewest(t, func(t *testing.T, released string) {
@@ -62,6 +62,10 @@ func (c *cluster) update(released, current string) {
 		}
 	}
 	stopWeb()
+	for i, old := range nodes { // the release leaves the workflows of version 0 that this version has begun
+		nodes[i] = c.start(current, fmt.Sprint("again-", i))
+		c.stop(old)
+	}
 	for _, p := range clients {
 		p.stdin.Close()
 	}
