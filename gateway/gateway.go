@@ -13,7 +13,6 @@ import (
 	"golang.org/x/net/netutil"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/base/hosts"
 	"github.com/cajun-go/cajun/internal/base/servertls"
 )
 
@@ -90,26 +89,6 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	go g.accept(servertls.Prepare(g.server, c.tls, "gateway", c.logger))
 	c.logger.Info("gateway started", "address", listener.Addr().String(), "tls", c.tls != nil)
 	return g, nil
-}
-
-// checkAddress refuses addresses that other machines can reach without TLS, unless the user allows
-// them.
-func checkAddress(addr string, c *config) error {
-	host, _, err := net.SplitHostPort(addr)
-	if err != nil {
-		return fmt.Errorf("gateway: the address %q is not host:port: %w", addr, err)
-	}
-	if c.tls != nil {
-		if err := servertls.Check(c.tls); err != nil {
-			return fmt.Errorf("gateway: %w", err)
-		}
-	}
-	c.hosts.any = len(c.hosts.names) == 0 && (c.tls != nil || !hosts.IsLoopback(host))
-	if c.tls != nil || c.insecure || hosts.IsLoopback(host) {
-		return nil
-	}
-	return fmt.Errorf("gateway: without TLS on %q, everybody on that network could call every actor and read every call: "+
-		"use WithTLS, listen on a loopback address, or allow it with WithInsecure", addr)
 }
 
 // accept accepts connections until the server is closed.
