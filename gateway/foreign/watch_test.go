@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -15,7 +14,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -82,40 +80,12 @@ func TestWatchTypes(t *testing.T) {
 	output(t, filepath.Join(dir, "node_modules", ".bin", "tsc"), "-p", project)
 }
 
-// behindNginx starts nginx in front of a server, and returns its URL. It sets only what a test needs to run without privileges.
-func behindNginx(t *testing.T, upstream string) string {
-	t.Helper()
-	nginx := program(t, "nginx", "/usr/sbin/nginx")
-	dir := t.TempDir()
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	address := free.Addr().String()
-	config := fmt.Sprintf(`daemon off; master_process off; pid pid; events {}
-		http { access_log off; client_body_temp_path t; proxy_temp_path t; fastcgi_temp_path t; uwsgi_temp_path t; scgi_temp_path t;
-			server { listen %s; location / { proxy_pass %s; } } }`, address, upstream)
-	if err := errors.Join(os.WriteFile(filepath.Join(dir, "nginx.conf"), []byte(config), 0o600), free.Close()); err != nil {
-		t.Fatal(err)
-	}
-	p := launch(t, "", nginx, "-p", dir, "-c", "nginx.conf", "-e", "stderr")
-	tick := time.NewTicker(10 * time.Millisecond)
-	defer tick.Stop()
-	for ctx := bounded(t); ctx.Err() == nil; <-tick.C {
-		if conn, err := net.Dial("tcp", address); err == nil {
-			conn.Close()
-			return "http://" + address
-		}
-	}
-	p.kill()
-	t.Fatalf("nginx does not listen: %s", &p.errs)
-	return ""
-}
-
+// TestCurlWatchesBehindNginx checks that live queries need no settings of the proxy.
 func TestCurlWatchesBehindNginx(t *testing.T) {
 	curl := program(t, "curl")
 	o := openBoards(t)
-	p := launch(t, "", curl, "-sSN", "-H", "Accept: text/event-stream", behindNginx(t, o.elsewhere)+"/keys/a/board.v1.Board/Count")
+	proxy := startNginx(t, "location / { proxy_pass "+o.elsewhere+"; }")
+	p := launch(t, "", curl, "-sSN", "-H", "Accept: text/event-stream", proxy+"/keys/a/board.v1.Board/Count")
 	p.await("data: {}\n\n")
 	o.post(t, "1")
 	p.await(`data: {"count":1,"last":"1"}`)
