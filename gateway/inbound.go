@@ -20,6 +20,8 @@ type inbound struct {
 	pass *pass
 	// opened is called when the actor has opened the stream. It may be nil.
 	opened func()
+	// headers has the headers frame that was the latest when a socket got the call. It is nil over HTTP.
+	headers *headersFrame
 	// noCallStatus leaves the CallStatus out of errors.
 	noCallStatus bool
 	// calledNext reports whether the user's interceptors have passed the call on. nextError is the

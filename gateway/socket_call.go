@@ -27,6 +27,8 @@ type operation struct {
 	socket *socket
 	// request has the headers that were set when the frame arrived.
 	request *http.Request
+	// headers is the frame that has set them.
+	headers *headersFrame
 	// held is the frame's part of the gateway's frame memory.
 	held int64
 
@@ -245,6 +247,7 @@ func (op *operation) call(ctx context.Context, t *transfer, headers *recorded) [
 	}
 	in := &inbound{address: op.address, request: request, response: &response{transfer: t}, noCallStatus: s.config.noCallStatus}
 	if m.Streams() {
+		in.headers = op.headers
 		in.opened = func() { s.lanes.leave(op.ticket) }
 	}
 	info := &connect.CallInfo{Spec: specOf(op.address.service, m.Descriptor()), PeerAddr: s.info.PeerAddr, Protocol: s.info.Protocol,

@@ -33,6 +33,7 @@ type frameReader struct {
 	*socket
 	// request has the headers of the latest headers frame. It is nil before the first one.
 	request *http.Request
+	headers *headersFrame
 	lastID  uint64
 	buffer  []byte
 	// held is the part of the gateway's frame memory that the current frame has taken.
@@ -140,7 +141,7 @@ func (r *frameReader) handle(data []byte) error {
 
 	r.lastID = max(r.lastID, f.ID)
 	r.hasFrames.Store(true)
-	op := &operation{clientFrame: f, socket: r.socket, request: r.request, held: r.held}
+	op := &operation{clientFrame: f, socket: r.socket, request: r.request, headers: r.headers, held: r.held}
 	r.held = 0
 	return op.start()
 }
@@ -158,6 +159,7 @@ func (r *frameReader) setHeaders(headers map[string]string, size int) error {
 
 	isFirst := r.request == nil
 	r.request = request
+	r.headers = r.headers.replace(r.socket, request.Header)
 	if !isFirst {
 		return nil
 	}

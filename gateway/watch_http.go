@@ -2,8 +2,6 @@ package gateway
 
 import (
 	"context"
-	"crypto/sha256"
-	_ "embed"
 	"fmt"
 	"io"
 	"math"
@@ -11,7 +9,6 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
-	"time"
 	"unicode/utf8"
 
 	"connectrpc.com/connect/v2"
@@ -22,41 +19,12 @@ import (
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
 )
 
-// This file has the three ways to watch: WatchService, server-sent events, and the script that uses WatchService.
+// This file has the two ways to watch over HTTP: WatchService and server-sent events.
 
 const (
 	eventsType        = "text/event-stream"
 	lastEventIDHeader = "Last-Event-ID"
 )
-
-var (
-	//go:embed watch.js
-	watchScript string
-	//go:embed watch.d.ts
-	watchTypes string
-)
-
-// serveScript serves the request if it is for the script or its types, and reports that.
-func serveScript(w http.ResponseWriter, r *http.Request) bool {
-	var content, contentType string
-	switch {
-	case r.Method != http.MethodGet && r.Method != http.MethodHead:
-		return false
-	case r.URL.Path == "/cajun/watch.js":
-		content = watchScript
-		contentType = "text/javascript; charset=utf-8"
-	case r.URL.Path == "/cajun/watch.d.ts":
-		content = watchTypes
-		contentType = "text/plain; charset=utf-8"
-	default:
-		return false
-	}
-	w.Header().Set("Content-Type", contentType)
-	w.Header().Set("Cache-Control", "no-cache") // browsers ask whether it has changed
-	w.Header().Set("ETag", fmt.Sprintf(`"%.12x"`, sha256.Sum256([]byte(content))))
-	http.ServeContent(w, r, "", time.Time{}, strings.NewReader(content))
-	return true
-}
 
 // mountWatches adds WatchService. The user's interceptors see each watch as a call of its method, and not the stream. Replies are not
 // compressed, because that would be done again for each reader.
