@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
@@ -86,20 +87,25 @@ func (m *DynamicMethod) KeyField() protoreflect.FieldDescriptor {
 // Call calls the method of the actor with this key. The request must come from NewRequest, and must not be used
 // afterwards. Errors, deadlines, cancellation and the options in the context work as for a generated Pid.
 func (m *DynamicMethod) Call(ctx context.Context, from Caller, key string, req proto.Message) (Reply, error) {
-	return (*schema.Method)(m).Call(ctx, engineOf(from), key, req)
+	reply, err := (*schema.Method)(m).Call(ctx, engineOf(from), key, req)
+	return reply, rpc.ForProgram(err)
 }
 
 // Open is Call for a method that replies with a stream. The events have the same form as the request.
 func (m *DynamicMethod) Open(ctx context.Context, from Caller, key string, req proto.Message) (iter.Seq2[proto.Message,
 	error], error) {
-	return (*schema.Method)(m).Open(ctx, engineOf(from), key, req)
+	events, err := (*schema.Method)(m).Open(ctx, engineOf(from), key, req)
+	if err != nil {
+		return nil, rpc.ForProgram(err)
+	}
+	return typed[proto.Message](events), nil
 }
 
 // Watch is [Watch] for the method of the actor with this key. The request must come from NewRequest. The replies have the same form as
 // the request.
 func (m *DynamicMethod) Watch(ctx context.Context, from Caller, key string, req proto.Message) iter.Seq2[proto.Message, error] {
 	read, err := (*schema.Method)(m).ReadOf(engineOf(from), key, req)
-	return follow(ctx, read, err)
+	return typed[proto.Message](follow(ctx, read, err))
 }
 
 const (

@@ -115,7 +115,7 @@ func (m *Method[Req, Res]) Call(ctx context.Context, p Pid, req Req) (Res, error
 	reply, err := p.pid.Invoke(ctx, m.method, req)
 	if err != nil {
 		var none Res
-		return none, err
+		return none, rpc.ForProgram(err)
 	}
 	return reply.(Res), nil
 }
@@ -124,7 +124,7 @@ func (m *Method[Req, Res]) Call(ctx context.Context, p Pid, req Req) (Res, error
 // nil means that the message is durable.
 func (m *OneWay[Req]) Send(ctx context.Context, p Pid, req Req) error {
 	_, err := p.pid.Invoke(ctx, m.method, req)
-	return err
+	return rpc.ForProgram(err)
 }
 
 // Open calls a streaming method of an actor, and returns its events once the handler has returned. Range over them only once. The deadline
@@ -137,7 +137,7 @@ func (m *OneWay[Req]) Send(ctx context.Context, p Pid, req Req) error {
 func (m *Stream[Req, Event]) Open(ctx context.Context, p Pid, req Req) (iter.Seq2[Event, error], error) {
 	events, err := p.pid.Open(ctx, m.method, req)
 	if err != nil {
-		return nil, err
+		return nil, rpc.ForProgram(err)
 	}
 	return typed[Event](events), nil
 }
@@ -147,7 +147,7 @@ func typed[M proto.Message](messages iter.Seq2[proto.Message, error]) iter.Seq2[
 	return func(yield func(M, error) bool) {
 		messages(func(message proto.Message, err error) bool {
 			m, _ := message.(M)
-			return yield(m, err)
+			return yield(m, rpc.ForProgram(err))
 		})
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/view/query"
 )
 
@@ -88,7 +89,7 @@ func (q Query[P, V]) Page(ctx context.Context, token string) (actors []P, next s
 	for _, key := range keys {
 		actors = append(actors, q.pid(key))
 	}
-	return actors, next, err
+	return actors, next, rpc.ForProgram(err)
 }
 
 // Count returns the number of selected actors, up to the Limit.
@@ -115,7 +116,7 @@ func pids[P any](keys iter.Seq2[string, error], pid func(string) P) iter.Seq2[P,
 			if err == nil {
 				p = pid(key)
 			}
-			if !yield(p, err) {
+			if !yield(p, rpc.ForProgram(err)) {
 				return
 			}
 		}
@@ -199,7 +200,7 @@ func (q StateQuery[P, V, S]) Limit(n int) StateQuery[P, V, S] {
 func (q StateQuery[P, V, S]) States(ctx context.Context) iter.Seq2[Stored[P, S], error] {
 	return func(yield func(Stored[P, S], error) bool) {
 		for a, err := range q.query.states(ctx, *new(S)) {
-			if !yield(storedOf[S](a, q.pid), err) {
+			if !yield(storedOf[S](a, q.pid), rpc.ForProgram(err)) {
 				return
 			}
 		}
@@ -214,7 +215,7 @@ func (q StateQuery[P, V, S]) StatesPage(ctx context.Context, token string) (acto
 	for _, a := range page {
 		actors = append(actors, storedOf[S](a, q.pid))
 	}
-	return actors, next, err
+	return actors, next, rpc.ForProgram(err)
 }
 
 func storedOf[S proto.Message, P any](a query.Stored, pid func(key string) P) (s Stored[P, S]) {
@@ -289,7 +290,8 @@ func (s selection) page(ctx context.Context, token string) (keys []string, next 
 
 //go:noinline
 func (s selection) count(ctx context.Context) (int, error) {
-	return s.get().Count(ctx)
+	n, err := s.get().Count(ctx)
+	return n, rpc.ForProgram(err)
 }
 
 //go:noinline

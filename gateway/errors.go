@@ -15,10 +15,10 @@ import (
 
 // publicError returns the error for clients outside the cluster. It keeps the code and the outcome.
 // It keeps the texts of a handler's *connect.Error and texts about the request. It replaces
-// internal texts, for example addresses of nodes and texts of ordinary Go errors.
+// internal texts, for example addresses of nodes and texts of ordinary Go errors, and drops their details.
 func publicError(err error) *connect.Error {
 	e := new(connect.Error)
-	if !errors.As(err, &e) {
+	if !errors.As(err, &e) || e == nil || rpc.IsForeign(e) {
 		return withOutcome(connect.NewError(connect.CodeInternal, "the call failed"),
 			cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED).WithCause(hide(err))
 	}
@@ -27,15 +27,18 @@ func publicError(err error) *connect.Error {
 	message := e.Message()
 	switch {
 	case status.GetInternalText():
-		message = actorFailed + passedLimit(code, message)
+		message = rpc.ActorFailed + passedLimit(code, message)
 		if isUnexpected(e) {
 			code = connect.CodeInternal
 		}
 	case cajun.OutcomeOf(e) == guarantee.Answered:
 	default:
-		message = publicText(e.Code(), message, rpc.ExceededIn(details))
+		message = rpc.PublicText(e.Code(), message, rpc.ExceededIn(details))
 	}
-	if message != e.Message() && (strings.HasPrefix(message, actorFailed) || message == notConfigured) {
+	if status.GetInternalText() || e.IsRemote() {
+		details = rpc.OnlyLimit(details)
+	}
+	if message != e.Message() && (strings.HasPrefix(message, rpc.ActorFailed) || message == rpc.NotConfigured) {
 		err = hide(err)
 	}
 	out := connect.NewError(code, message)
@@ -77,71 +80,18 @@ func isUnexpected(err error) bool {
 	return status.GetInternalText()
 }
 
-// actorFailed and notConfigured replace texts that only the log has. See faults.
+// These texts of rpc.PublicText say that a later attempt may find room.
 const (
-	actorFailed   = "the actor failed"
-	notConfigured = "the actor's node is not configured for this call"
+	heldCalls      = rpc.HeldCalls
+	tooManyStreams = rpc.TooManyStreams
 )
-
-// fullStore is part of the errors of a store without free space. These errors also contain the
-// address of the store.
-const fullStore = "the store is full"
-
-// heldCalls begins the runtime's error when too many calls wait.
-const heldCalls = "too many calls wait for owners of their actors"
-
-// tooManyStreams is the text for clients if a node refuses a further stream.
-const tooManyStreams = "the actor's node already serves the maximum number of streams"
-
-// publicText returns the text for clients in place of the runtime's own text.
-func publicText(code connect.Code, message string, exceeded *cajunv1.ExceededLimit) string {
-	limit := exceeded.GetLimit()
-	switch code {
-	case connect.CodeInvalidArgument:
-		// The client knows its own key, but not the key that callKey returns.
-		if rest, ok := strings.CutPrefix(message, `call key:"`+rpc.GatewayKeyPrefix); ok {
-			_, rest, _ = strings.Cut(rest, `"`)
-			return "a call with this " + cajun.IdempotencyKeyHeader + rest
-		}
-	case connect.CodeUnavailable:
-		return "the actor cannot be reached now"
-	case connect.CodeDeadlineExceeded:
-		return "the deadline passed before the actor had answered"
-	case connect.CodeCanceled:
-		return "the call was cancelled before the actor had answered"
-	case connect.CodeResourceExhausted:
-		switch {
-		case limit == cajunv1.Limit_LIMIT_OVERLOAD && exceeded.GetOneActor():
-			return "too many calls wait for this actor"
-		case limit == cajunv1.Limit_LIMIT_OVERLOAD:
-			return "the actor's node is overloaded"
-		case limit == cajunv1.Limit_LIMIT_MEMORY:
-			return "the memory of the actor's node is full"
-		case strings.Contains(message, fullStore):
-			return "the actor's state cannot be stored now: " + fullStore
-		case strings.HasPrefix(message, heldCalls):
-			return heldCalls // the rest of the text is internal
-		case strings.HasPrefix(message, "node "):
-			return tooManyStreams
-		}
-	case connect.CodeNotFound:
-		return "there is no such service"
-	case connect.CodeFailedPrecondition:
-		return notConfigured
-	case connect.CodeUnimplemented:
-		return "the actor's node runs another version of the service, without this method"
-	case connect.CodeInternal, connect.CodeUnknown, connect.CodeDataLoss:
-		return actorFailed
-	}
-	return message
-}
 
 // ownError returns the error of the gateway, or of the user's code in it, with a code and a text. Connect would send
 // ordinary Go errors and errors of other servers without a text. The log gets their texts, unless a context has ended.
 func ownError(err error) *connect.Error {
 	e := new(connect.Error)
 	switch {
-	case errors.As(err, &e) && !e.IsRemote():
+	case errors.As(err, &e) && e != nil && !rpc.IsForeign(e):
 		return e
 	case errors.Is(err, context.DeadlineExceeded):
 		return connect.NewError(connect.CodeDeadlineExceeded, "the deadline passed").WithCause(err)
@@ -170,7 +120,7 @@ func receiveError(err error) error {
 // apply to the refused call.
 func authorizeError(err error) error {
 	e := new(connect.Error)
-	own := errors.As(err, &e) && !e.IsRemote()
+	own := errors.As(err, &e) && e != nil && !rpc.IsForeign(e)
 	var status *cajunv1.CallStatus
 	if own {
 		status, _ = statusOf(e)

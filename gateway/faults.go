@@ -61,6 +61,7 @@ func (f *faults) log(logger *slog.Logger, method string, public *connect.Error) 
 	if cause := errors.Unwrap(hidden.error); cause != nil && !strings.Contains(text, cause.Error()) {
 		text += ": " + cause.Error()
 	}
+	text = rpc.CleanText(text)
 	reference, isNew := f.reference(method, public.Code(), text)
 	if isNew {
 		logger.Warn("a call failed, and its error message was hidden from the client; similar errors share this log "+
@@ -68,11 +69,7 @@ func (f *faults) log(logger *slog.Logger, method string, public *connect.Error) 
 	} else {
 		logger.Debug("a call failed like an earlier one", "method", method, "reference", reference, "error", text)
 	}
-	out := connect.NewError(public.Code(), public.Message()+" (log reference "+reference+")").WithCause(public)
-	for _, d := range public.Details() {
-		out = out.WithDetail(d)
-	}
-	return out
+	return rpc.Reworded(public, public.Message()+" (log reference "+reference+")", public.Details())
 }
 
 // reference returns the reference for an error, and whether no line of the log has it yet. It is random, so that it tells nothing

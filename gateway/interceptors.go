@@ -82,7 +82,7 @@ func (in *inbound) complete(err error) *connect.Error {
 	switch {
 	case status.GetOutcome() == cajunv1.Outcome_OUTCOME_UNSPECIFIED:
 		return withOutcome(withoutStatus(e), in.outcomeWithoutReply())
-	case told != nil && errors.Is(err, *told):
+	case told != nil && errors.Is(err, *told) && e == ownError(*told): // and no other call's error comes before it
 		return e
 	}
 	return replaceOutcome(e, in.outcomeWithoutReply())

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // OutcomeHeader is the response header of a failed call with its outcome: NOT_EXECUTED, NOT_COMMITTED, ANSWERED or
@@ -52,18 +53,18 @@ func replaceOutcome(err error, outcome cajunv1.Outcome) *connect.Error {
 // withoutStatus returns the error without its CallStatus.
 func withoutStatus(e *connect.Error) *connect.Error {
 	_, others := statusOf(e)
-	out := connect.NewError(e.Code(), e.Message()).WithCause(e)
-	for _, d := range others {
-		out = out.WithDetail(d)
-	}
-	return out
+	return rpc.Reworded(e, e.Message(), others)
 }
 
 // forClient returns an error as the client gets it, with or without its CallStatus, and the value of OutcomeHeader.
+// Errors of all protocols pass it, so it bounds their texts, which can quote the request.
 func forClient(e *connect.Error, noCallStatus bool) (visible *connect.Error, outcome string) {
 	status, _ := statusOf(e)
 	if noCallStatus {
 		e = withoutStatus(e)
+	}
+	if text := rpc.ClientText(e.Message()); text != e.Message() {
+		e = rpc.Reworded(e, text, e.Details())
 	}
 	return e, strings.TrimPrefix(status.GetOutcome().String(), "OUTCOME_")
 }

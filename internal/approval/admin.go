@@ -125,12 +125,12 @@ func (a Admin) ListApprovals(ctx context.Context, r *adminv1.ListApprovalsReques
 	}
 	page, next, err := read(ctx, r.GetPageToken())
 	if err != nil && isUsed(err) {
-		return nil, err
+		return nil, rpc.ForOperator(err)
 	}
 	for _, s := range page {
 		if hasLostSubject(ctx, a.Node, s.State) {
 			if _, err := s.Pid.Erase(ctx, new(emptypb.Empty)); err != nil {
-				return nil, err
+				return nil, rpc.ForOperator(err)
 			}
 			eraseData(s.State)
 		}
@@ -167,7 +167,7 @@ func (a Admin) DecideApproval(ctx context.Context, r *adminv1.DecideApprovalRequ
 		err = checkWaiting(r.GetId(), record)
 	}
 	if err != nil {
-		return nil, err
+		return nil, rpc.ForOperator(err)
 	}
 	record.Status, record.Question.Reason = approvalv1.Status_STATUS_REFUSED, r.GetReason()
 	record.Decision = &approvalv1.Decision{Operator: a.Operator(ctx), Time: timestamppb.Now()}
@@ -177,7 +177,7 @@ func (a Admin) DecideApproval(ctx context.Context, r *adminv1.DecideApprovalRequ
 		record, err = approve(ctx, a.Node, pid, record, r.GetEffectId())
 	}
 	if err != nil {
-		return nil, err
+		return nil, rpc.ForOperator(err)
 	}
 	return &adminv1.DecideApprovalResponse{Approval: describe(ctx, a.Node, r.GetId(), record)}, nil
 }

@@ -64,6 +64,9 @@ func CallerError(ctx context.Context, limit time.Time, err error) error {
 	for _, d := range e.Details() {
 		authored = authored.WithDetail(d)
 	}
+	if e.IsRemote() {
+		authored = authored.WithRemote()
+	}
 	if cause := e.Unwrap(); cause != nil {
 		authored = authored.WithCause(foreignContextError{cause})
 	}

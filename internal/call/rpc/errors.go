@@ -197,12 +197,13 @@ func (f *Failure) Err() error {
 
 // HandlerError returns the failure for an error that a handler has returned. Its outcome is
 // Answered. A *connect.Error keeps its code, message and details, but not the outcome of another
-// call. The text of every other error is marked as internal. An internal text includes the text
-// around the *connect.Error, because the log of a gateway on another node needs it. HandlerError
-// shortens and cleans text and details, so that they can be stored and sent.
+// call. Every other error, also that of another service, keeps only its text, which is marked as
+// internal. An internal text includes the text around the *connect.Error, because the log of a
+// gateway on another node needs it. HandlerError shortens and cleans text and details, so that they
+// can be stored and sent.
 func HandlerError(err error) *Failure {
 	f := &Failure{Code: connect.CodeUnknown, Outcome: guarantee.Answered, InternalText: true, Cause: err}
-	if e := new(connect.Error); errors.As(err, &e) && e != nil {
+	if e := new(connect.Error); errors.As(err, &e) && e != nil && !IsForeign(e) {
 		f.Code = e.Code()
 		f.Message = CleanText(e.Message())
 		f.InternalText = isInternalText(statusOf(e))

@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
@@ -114,6 +115,11 @@ func ExceededIn(details []*connect.ErrorDetail) *cajunv1.ExceededLimit {
 		}
 	}
 	return nil
+}
+
+// OnlyLimit returns the details without all but the exceeded limit.
+func OnlyLimit(details []*connect.ErrorDetail) []*connect.ErrorDetail {
+	return slices.DeleteFunc(slices.Clone(details), func(d *connect.ErrorDetail) bool { return d.Type != limitType })
 }
 
 // limit returns the error of the exceeded limit, or nil.

@@ -23,11 +23,36 @@ const (
 func ValidText(s string) string { return strings.ToValidUTF8(s, string(utf8.RuneError)) }
 
 // CleanText shortens and cleans the text of an error, so that it can be stored and sent.
-func CleanText(s string) string {
-	if len(s) > maxErrorText {
-		s = fmt.Sprintf("%s… (%d bytes are left out)", CutText(s, maxErrorText), len(s)-maxErrorText)
+func CleanText(s string) string { return shorten(ValidText(s), maxErrorText) }
+
+// shorten returns s if it has at most n bytes. Otherwise its end gives way to a note.
+func shorten(s string, n int) string {
+	if len(s) <= n {
+		return s
 	}
-	return ValidText(s)
+	const noteSize = len("… (9223372036854775807 bytes are left out)")
+	beginning := CutText(s, n-noteSize)
+	return fmt.Sprintf("%s… (%d bytes are left out)", beginning, len(s)-len(beginning))
+}
+
+// ClientText is CleanText for the text that a client gets. It keeps the limit even in JSON, whose escapes have up to six bytes.
+func ClientText(s string) string {
+	s = ValidText(s)
+	size := 0
+	for i, r := range s {
+		switch {
+		case r < ' ', strings.ContainsRune("<>&\u2028\u2029", r):
+			size += len(`\u0000`)
+		case r == '"', r == '\\':
+			size += len(`\"`)
+		default:
+			size += utf8.RuneLen(r)
+		}
+		if size > maxErrorText {
+			return shorten(s, i)
+		}
+	}
+	return s
 }
 
 // CutText returns the beginning of s with at most n bytes and without a partial character.

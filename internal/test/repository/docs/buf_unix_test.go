@@ -174,7 +174,7 @@ func startNodes(t *testing.T, f *usermodule.Folder, script string) (stop func())
 func conversionTest(t *testing.T, page string) string {
 	const (
 		toGRPC   = "status.Error(codes.Code(e.Code()), e.Message())"
-		fromGRPC = "connect.NewError(connect.Code(s.Code()), s.Message())"
+		fromGRPC = "connect.NewError(connect.Code(s.Code()), s.Message()).WithRemote()"
 	)
 	if !strings.Contains(page, "`"+toGRPC+"`") || !strings.Contains(page, "`"+fromGRPC+"`") {
 		t.Error("the page converts the errors of gRPC in another way than this test")
@@ -195,6 +195,9 @@ func TestConversions(t *testing.T) {
 	for _, back := range []error{fromV1(toV1(e)), ` + fromGRPC + `} {
 		if s.Code() != codes.NotFound || connect.CodeOf(back) != e.Code() || back.Error() != e.Error() {
 			t.Error(s, back)
+		}
+		if sent := toV1(back).Error(); sent != "internal" {
+			t.Errorf("a client gets the error of another service: %s", sent)
 		}
 	}
 }
