@@ -62,10 +62,21 @@ type Kind = rpc.Kind
 //	StoreWithin   time.Duration            // write-behind: changes are stored within this time, after the reply
 //	Version       uint32                   // the version of new workflows, or 0
 //	OldestVersion uint32                   // the oldest version that the workflow's code supports
+//	Once          Once                     // limits an actor to one workflow of the method, or 0
 //	KeyField      protoreflect.FieldNumber // the field of the request with the actor's key, or 0
 //	Queue         *QueueOptions            // the settings of the method's queue, or nil without one
 //	Process       bool                     // the method is a workflow with a reply
 type MethodOptions = rpc.MethodOptions
+
+// Once is the option once of a workflow. With 0, each start runs.
+type Once = rpc.Once
+
+const (
+	// OnceWhileOpen drops a start while the actor has an open workflow of the method.
+	OnceWhileOpen Once = rpc.OnceWhileOpen
+	// OnceEver drops each start after the first one, until the actor is deleted.
+	OnceEver Once = rpc.OnceEver
+)
 
 // QueueOptions are the settings of a method's queue in its proto file. The fields are:
 //

@@ -44,6 +44,7 @@ func DescribeMethod(kind *Kind, method protoreflect.MethodDescriptor) Method {
 		StoreWithin:   options.GetStoreWithin().AsDuration(),
 		Version:       options.GetVersion(),
 		OldestVersion: options.GetOldestVersion(),
+		Once:          Once(options.GetOnce()),
 		Queue:         queuespec.Of(options.GetQueue()),
 		Process:       options.GetProcess() && !spec.OneWay,
 	}

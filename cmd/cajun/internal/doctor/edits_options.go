@@ -230,6 +230,8 @@ func (d *differ) judgeMethodOption(o optionEdit, m, old *statev1.SchemaMethod) d
 		}
 		return o.risky("local calls share the request and the reply, so a later change of one can change the state",
 			"check that neither side changes them, and that the reply does not point into the state")
+	case "once":
+		return judgeOnce(o)
 	case "store_within":
 		return judgeStoreWithin(o)
 	case "idempotency_level":
@@ -240,6 +242,15 @@ func (d *differ) judgeMethodOption(o optionEdit, m, old *statev1.SchemaMethod) d
 			"check the callers, and the handlers that trust this field")
 	}
 	return o.unknown()
+}
+
+// judgeOnce judges the option once of a workflow.
+func judgeOnce(o optionEdit) difference {
+	if o.to == "" {
+		return o.risky("each start runs a workflow, and no result is kept", "check that no caller repeats a start, or calls Result")
+	}
+	return o.risky("the new value decides which starts are dropped, and workflows that have ended before may not count",
+		"check the callers that start the workflow again")
 }
 
 // fieldText describes a recorded field number.

@@ -229,6 +229,7 @@ func optionCases() map[string][]editCase {
 			at("collect", "version: 1", "version: 1 oldest_version: 1", "w", "h", "workflows with version 0 wait"),
 			at("collect", "version: 2 oldest_version: 1", "version: 3 oldest_version: 3", "hw", "hw", "below 3 wait.*starts more"),
 		},
+		"Method.once":    {at("collect", "", "once: ONCE_EVER", "w", "w", "starts are dropped")},
 		"Method.queue":   {at("collect", "", "queue: {}", "w", "w", "queue of Collect")},
 		"Method.aliases": {at("book", "", `aliases: "Pay"`, "h", "w", "aliases of Book")},
 

@@ -82,7 +82,7 @@ func TestRefusedWithCoarsePositions(t *testing.T) {
 		}
 		file.SourceCodeInfo.Location = coarse
 	}
-	const want = "refused/counts.proto:10:10: Counts: mailbox_capacity"
+	const want = "refused/counts.proto:10:3: Counts: mailbox_capacity"
 	if got := run(t, set, DefaultPackageSuffix, "refused/counts.proto").GetError(); !strings.HasPrefix(got, want) {
 		t.Errorf("got %q, want %q and so on", got, want)
 	}
@@ -97,9 +97,9 @@ func TestRefusesUnknownOptions(t *testing.T) {
 		want   string
 	}{
 		{"field of the actor", func(a *cajunv1.Actor, _ *cajunv1.Method) { a.ProtoReflect().SetUnknown(later) },
-			"golden/bank/v1/bank.proto:31:10: Account: (cajun.v1.actor) sets a field that this protoc-gen-cajun does not know"},
+			"golden/bank/v1/bank.proto:31:3: Account: (cajun.v1.actor) sets a field that this protoc-gen-cajun does not know"},
 		{"field of the retry", func(_ *cajunv1.Actor, m *cajunv1.Method) { m.Retry.ProtoReflect().SetUnknown(later) },
-			"golden/bank/v1/bank.proto:45:12: Account.Deposit: (cajun.v1.method) sets a field that this protoc-gen-cajun does not know"},
+			"golden/bank/v1/bank.proto:45:5: Account.Deposit: (cajun.v1.method) sets a field that this protoc-gen-cajun does not know"},
 		{"level", func(_ *cajunv1.Actor, m *cajunv1.Method) { m.Delivery = 9 },
 			"golden/bank/v1/bank.proto:46:7: Account.Deposit: delivery 9 is unknown to this protoc-gen-cajun"},
 	}

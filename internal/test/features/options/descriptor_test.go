@@ -60,6 +60,10 @@ func TestOptionsWithoutGeneratedCode(t *testing.T) {
 		{declared: &cajunv1.Method{StoreWithin: durationpb.New(time.Second)}, want: rpc.MethodOptions{StoreWithin: time.Second}},
 		{declared: &cajunv1.Method{OneWay: true}, oneWay: true},
 		{declared: &cajunv1.Method{Process: true}, want: rpc.MethodOptions{Delivery: guarantee.ExactlyOnce, Process: true}}, // it has a reply
+		{declared: &cajunv1.Method{Process: true, Once: cajunv1.Once_ONCE_EVER},
+			want: rpc.MethodOptions{Delivery: guarantee.ExactlyOnce, Process: true, Once: rpc.OnceEver}},
+		{declared: &cajunv1.Method{Process: true, Once: cajunv1.Once_ONCE_WHILE_OPEN},
+			want: rpc.MethodOptions{Delivery: guarantee.ExactlyOnce, Process: true, Once: rpc.OnceWhileOpen}},
 	} {
 		got := rpc.DescribeMethod(kind, service(t, actor, tt.declared).Methods().Get(0))
 		if got.Options != tt.want || got.OneWay != tt.oneWay {

@@ -432,12 +432,14 @@ var (
 		Delivery:      guarantee.ExactlyOnce,
 		Version:       3,
 		OldestVersion: 2,
+		Once:          cajun.OnceEver,
 	})
 	trip_Price = cajun.NewMethod[*processv1.BuildRequest, *processv1.OrderState](tripKind, "Price", cajun.MethodOptions{
 		Delivery:      guarantee.ExactlyOnce,
 		Process:       true,
 		Version:       1,
 		OldestVersion: 1,
+		Once:          cajun.OnceWhileOpen,
 	})
 )
 
