@@ -172,6 +172,8 @@ const (
 	// The timer's call is made now, also if the timer is paused. Later due times stay the same. A timer that runs once is
 	// removed.
 	TimerChange_TIMER_CHANGE_RUN TimerChange = 4
+	// The timer is removed with its calls that wait in a queue, as by cajun.Unschedule. The program can set it again.
+	TimerChange_TIMER_CHANGE_REMOVE TimerChange = 5
 )
 
 // Enum value maps for TimerChange.
@@ -182,6 +184,7 @@ var (
 		2: "TIMER_CHANGE_RESUME",
 		3: "TIMER_CHANGE_SKIP",
 		4: "TIMER_CHANGE_RUN",
+		5: "TIMER_CHANGE_REMOVE",
 	}
 	TimerChange_value = map[string]int32{
 		"TIMER_CHANGE_UNSPECIFIED": 0,
@@ -189,6 +192,7 @@ var (
 		"TIMER_CHANGE_RESUME":      2,
 		"TIMER_CHANGE_SKIP":        3,
 		"TIMER_CHANGE_RUN":         4,
+		"TIMER_CHANGE_REMOVE":      5,
 	}
 )
 
@@ -3436,7 +3440,7 @@ type Timer struct {
 	// The due times, as a cron expression and a time zone: "0 2 * * * Europe/Berlin". Then interval is the time to the due
 	// time after the next one.
 	Calendar string `protobuf:"bytes,7,opt,name=calendar,proto3" json:"calendar,omitempty"`
-	// An operator has paused the timer.
+	// The timer is paused.
 	Paused        bool `protobuf:"varint,8,opt,name=paused,proto3" json:"paused,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3533,7 +3537,7 @@ type ListTimersRequest struct {
 	Kind      string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	PageSize  uint32                 `protobuf:"varint,2,opt,name=page_size,json=pageSize,proto3" json:"page_size,omitempty"`
 	PageToken string                 `protobuf:"bytes,3,opt,name=page_token,json=pageToken,proto3" json:"page_token,omitempty"`
-	// Only timers that an operator has paused.
+	// Only paused timers.
 	Paused        bool `protobuf:"varint,4,opt,name=paused,proto3" json:"paused,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -8297,13 +8301,14 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x16EVENT_TYPE_DEAD_LETTER\x10\x06\x12\x18\n" +
 	"\x14EVENT_TYPE_SUSPENDED\x10\a\x12\x17\n" +
 	"\x13EVENT_TYPE_OPERATOR\x10\b\x12\x18\n" +
-	"\x14EVENT_TYPE_ABANDONED\x10\t*\x89\x01\n" +
+	"\x14EVENT_TYPE_ABANDONED\x10\t*\xa2\x01\n" +
 	"\vTimerChange\x12\x1c\n" +
 	"\x18TIMER_CHANGE_UNSPECIFIED\x10\x00\x12\x16\n" +
 	"\x12TIMER_CHANGE_PAUSE\x10\x01\x12\x17\n" +
 	"\x13TIMER_CHANGE_RESUME\x10\x02\x12\x15\n" +
 	"\x11TIMER_CHANGE_SKIP\x10\x03\x12\x14\n" +
-	"\x10TIMER_CHANGE_RUN\x10\x04*\xc1\x01\n" +
+	"\x10TIMER_CHANGE_RUN\x10\x04\x12\x17\n" +
+	"\x13TIMER_CHANGE_REMOVE\x10\x05*\xc1\x01\n" +
 	"\rProcessChange\x12\x1e\n" +
 	"\x1aPROCESS_CHANGE_UNSPECIFIED\x10\x00\x12\x19\n" +
 	"\x15PROCESS_CHANGE_CANCEL\x10\x01\x12\x18\n" +

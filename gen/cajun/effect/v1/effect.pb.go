@@ -35,19 +35,28 @@ const (
 	Task_TYPE_SET_QUEUE_LIMITS Task_Type = 6
 	// The request is empty for all processes of the method. Otherwise it has the idempotency key of one.
 	Task_TYPE_CANCEL_PROCESSES Task_Type = 7
+	// A handler changes a timer of its own actor. These have the name of the timer, and no method.
+	Task_TYPE_PAUSE_TIMER   Task_Type = 8
+	Task_TYPE_RESUME_TIMER  Task_Type = 9
+	Task_TYPE_SKIP_TIMER    Task_Type = 10
+	Task_TYPE_TRIGGER_TIMER Task_Type = 11
 )
 
 // Enum value maps for Task_Type.
 var (
 	Task_Type_name = map[int32]string{
-		0: "TYPE_UNSPECIFIED",
-		1: "TYPE_MESSAGE",
-		2: "TYPE_PROCESS",
-		3: "TYPE_SET_TIMER",
-		4: "TYPE_REMOVE_TIMER",
-		5: "TYPE_STATEMENT",
-		6: "TYPE_SET_QUEUE_LIMITS",
-		7: "TYPE_CANCEL_PROCESSES",
+		0:  "TYPE_UNSPECIFIED",
+		1:  "TYPE_MESSAGE",
+		2:  "TYPE_PROCESS",
+		3:  "TYPE_SET_TIMER",
+		4:  "TYPE_REMOVE_TIMER",
+		5:  "TYPE_STATEMENT",
+		6:  "TYPE_SET_QUEUE_LIMITS",
+		7:  "TYPE_CANCEL_PROCESSES",
+		8:  "TYPE_PAUSE_TIMER",
+		9:  "TYPE_RESUME_TIMER",
+		10: "TYPE_SKIP_TIMER",
+		11: "TYPE_TRIGGER_TIMER",
 	}
 	Task_Type_value = map[string]int32{
 		"TYPE_UNSPECIFIED":      0,
@@ -58,6 +67,10 @@ var (
 		"TYPE_STATEMENT":        5,
 		"TYPE_SET_QUEUE_LIMITS": 6,
 		"TYPE_CANCEL_PROCESSES": 7,
+		"TYPE_PAUSE_TIMER":      8,
+		"TYPE_RESUME_TIMER":     9,
+		"TYPE_SKIP_TIMER":       10,
+		"TYPE_TRIGGER_TIMER":    11,
 	}
 )
 
@@ -494,7 +507,7 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x06Change\x12\x14\n" +
 	"\x05field\x18\x01 \x01(\tR\x05field\x12\x16\n" +
 	"\x06before\x18\x02 \x01(\tR\x06before\x12\x14\n" +
-	"\x05after\x18\x03 \x01(\tR\x05after\"\xd4\x03\n" +
+	"\x05after\x18\x03 \x01(\tR\x05after\"\xae\x04\n" +
 	"\x04Task\x12.\n" +
 	"\x04type\x18\x01 \x01(\x0e2\x1a.cajun.effect.v1.Task.TypeR\x04type\x12\x12\n" +
 	"\x04kind\x18\x02 \x01(\tR\x04kind\x12\x10\n" +
@@ -507,7 +520,7 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\targuments\x18\t \x03(\tR\targuments\x12\x1c\n" +
 	"\treceivers\x18\n" +
 	" \x01(\tR\treceivers\x12\x16\n" +
-	"\x06limits\x18\v \x01(\tR\x06limits\"\xb5\x01\n" +
+	"\x06limits\x18\v \x01(\tR\x06limits\"\x8f\x02\n" +
 	"\x04Type\x12\x14\n" +
 	"\x10TYPE_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fTYPE_MESSAGE\x10\x01\x12\x10\n" +
@@ -516,7 +529,12 @@ const file_cajun_effect_v1_effect_proto_rawDesc = "" +
 	"\x11TYPE_REMOVE_TIMER\x10\x04\x12\x12\n" +
 	"\x0eTYPE_STATEMENT\x10\x05\x12\x19\n" +
 	"\x15TYPE_SET_QUEUE_LIMITS\x10\x06\x12\x19\n" +
-	"\x15TYPE_CANCEL_PROCESSES\x10\aB8Z6github.com/cajun-go/cajun/gen/cajun/effect/v1;effectv1b\x06proto3"
+	"\x15TYPE_CANCEL_PROCESSES\x10\a\x12\x14\n" +
+	"\x10TYPE_PAUSE_TIMER\x10\b\x12\x15\n" +
+	"\x11TYPE_RESUME_TIMER\x10\t\x12\x13\n" +
+	"\x0fTYPE_SKIP_TIMER\x10\n" +
+	"\x12\x16\n" +
+	"\x12TYPE_TRIGGER_TIMER\x10\vB8Z6github.com/cajun-go/cajun/gen/cajun/effect/v1;effectv1b\x06proto3"
 
 var (
 	file_cajun_effect_v1_effect_proto_rawDescOnce sync.Once
