@@ -271,29 +271,47 @@ func (g *stepper) returns(r, c int) {
 	if e.staged != 0 && f.isStorer && !isAtStorer {
 		return // the earlier turns are stored first
 	}
-	g.step(label{"{call} returns", r, c, 0}, func(u *world) {
-		g.prepare(u, r, c, at.change)
-		if g.stateless.has(at.actor) && !g.has(undeclaredCallsJoin) {
-			g.commitAlone(u, r, c)
-		}
-		g.reply(u, r, c)
-	})
+	if g.keeps.has(at.actor) {
+		g.returnsKept(r, c)
+	} else {
+		g.step(label{"{call} returns", r, c, 0}, func(u *world) {
+			g.prepare(u, r, c, at.change)
+			if g.stateless.has(at.actor) && !g.has(undeclaredCallsJoin) {
+				g.commitAlone(u, r, c)
+			}
+			g.reply(u, r, c)
+		})
+	}
 	if g.w.faults > 0 && at.first > 0 && !f.late {
 		g.fault(label{"{call} RETURNS AN ERROR, and its caller goes on", r, c, 0}, func(u *world) {
 			u.faults--
 			g.prepare(u, r, c, 0)
-			for a, known := range u.runs[r].frames[at.caller].view { // see View.Reads
-				p := &u.runs[r].frames[c].view[a]
-				p.chain = known.chain
-				p.own = known.own
-				if known.form != unused {
-					p.form = known.form
-					p.version = known.version
-					p.base = known.base
-				}
+			if g.has(passedErrorsUndo) || !g.hasGotKept(r, c) {
+				g.dropChanges(u, r, c)
 			}
+			g.tellFailure(u, r, c)
 			g.reply(u, r, c)
 		})
+	}
+}
+
+// dropChanges leaves only what a call has read in its view. It follows View.Reads.
+func (m *lateModel) dropChanges(u *world, r, c int) {
+	for a, known := range u.runs[r].frames[m.site(r, c).caller].view {
+		p := &u.runs[r].frames[c].view[a]
+		p.chain = known.chain
+		if known.form != unused {
+			p.form = known.form
+			p.version = known.version
+			p.base = known.base
+		}
+	}
+}
+
+// tellFailure notes for the checks that the caller takes the changes of a call for undone.
+func (m *lateModel) tellFailure(u *world, r, c int) {
+	for a, known := range u.runs[r].frames[m.site(r, c).caller].view {
+		u.runs[r].frames[c].view[a].own = known.own
 	}
 }
 

@@ -47,6 +47,13 @@ var (
 	tellerSends   = lateScene{calls: "0(1,2)/*(1)", stateless: only(1), timeouts: 1, faults: 1}
 )
 
+// These scenes have errors that keep the changes of their handlers.
+var (
+	throttled      = lateScene{calls: "0(1,2)/1", keeps: only(1), timeouts: 1, faults: 1}
+	passedOn       = lateScene{calls: "*(0(1),2)/1", keeps: only(1), faults: 1}
+	keptForOldNode = lateScene{calls: "0(1,2(1))/1", keeps: only(1), old: only(0), timeouts: 1}
+)
+
 // TestLateCallsModel checks that calls which are given up do no harm, and that the protocol alone ends all transactions after
 // the last fault. CAJUN_TESTS=all adds a fault to each scene that has no limit of attempts.
 func TestLateCallsModel(t *testing.T) {
@@ -93,6 +100,12 @@ func TestLateCallsModel(t *testing.T) {
 		"two stateless actors, the first one as the root":         {calls: "r0(r1(2),r2)/2", stateless: only(0) | only(1), timeouts: 1},
 		"a stateless actor on the root's node":                    {calls: "0(r1(2),1)/2", nodes: "001", stateless: only(1), timeouts: 1},
 		"goroutines call stateless actors":                        {calls: "*{r0(2),r1(2)}", stateless: only(0) | only(1), attempts: 1},
+		"a called handler keeps its changes":                      throttled,
+		"its caller passes the error on":                          passedOn,
+		"its caller keeps its changes, too":                       {calls: "*(0(1),1)/1", keeps: only(0) | only(1), timeouts: 1, faults: 1},
+		"its caller is on a node of the release before":           keptForOldNode,
+		"it is on the root's node":                                {calls: "0(1,2,1)/1", nodes: "001", keeps: only(1), timeouts: 1},
+		"goroutines get errors that keep changes":                 {calls: "*{0(2),1}/1", keeps: only(1) | only(2), timeouts: 1},
 		"goroutines read":                                         {calls: "*{r0,r1}/0(1)", timeouts: 1, faults: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -191,6 +204,9 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"no call sees unstored changes beside one that may get a storer", storerComesFirst, localBesideBusy, storedTwice},
 		{"the call of a stateless actor joins", undeclaredCallsJoin, lateScene{calls: "0(r1(2))", stateless: only(1), faults: 1}, storedTwice},
 		{"its one-way call waits for the commit", undeclaredMessagesWait, lateScene{calls: "0(1)", stateless: only(1), faults: 1}, storedTwice},
+		{"the changes that an error keeps join the transaction", keptChangesJoin, throttled, answeredAndLost},
+		{"a handler that passes such an error on is undone", passedErrorsUndo, passedOn, storedGivenUp},
+		{"nothing is kept for a caller of the release before", oldCallersGetNoKeep, keptForOldNode, storedGivenUp},
 	} {
 		tested |= c.without
 		t.Run(c.name, func(t *testing.T) { c.scene.find(t, c.without, c.want) })
