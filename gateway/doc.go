@@ -38,7 +38,8 @@
 //
 // # Security
 //
-// Every client that reaches a gateway can call every actor, unless WithAuthorize or WithInterceptors reject the call. Without TLS, a
-// gateway listens only on loopback addresses, unless the option WithInsecure allows others. On loopback addresses, it accepts only requests
-// for localhost or an IP address (see WithHosts). A gateway never serves the service for the communication between nodes.
+// Every client that reaches a gateway can call every actor, unless WithAuthorize or WithInterceptors reject the call. So on another address
+// than the loopback, a gateway needs WithTLS, and also WithAuthorize or verified client certificates. WithInsecure lifts both
+// requirements. On loopback addresses without TLS, it accepts only requests for localhost or an IP address (see WithHosts).
+// A gateway never serves the service for the communication between nodes.
 package gateway

@@ -33,17 +33,11 @@ const (
 	ViaTool = "tool"
 )
 
-// WithPreviews serves dry runs at /preview and their approvals at /approved (see docs/preview.md). Without this option, only a gateway that
-// is restricted to its own machine serves them, and only if it has neither WithAuthorize nor WithInterceptors.
+// WithPreviews serves dry runs at /preview and their approvals at /approved (see docs/preview.md). mcp.Serve includes it.
 //
 // A dry run shows the changed fields of each actor for which the authorizer allows the method ReadState. It also lets a client run handlers
 // without leaving a trace, for example without counting wrong passwords. Reject such methods if Request.Via is ViaPreview.
 func WithPreviews() Option { return optionFunc(func(c *config) { c.previews = true }) }
-
-// servesPreviews reports whether the gateway serves previews to a request.
-func servesPreviews(c *config, r *http.Request) bool {
-	return c.previews || (c.authorize == nil && len(c.interceptors) == 0 && !c.hosts.any && len(c.hosts.names) == 0 && !isFromProxy(r))
-}
 
 // cutPreview returns the parts of the path of a preview. ok is false for other paths.
 func cutPreview(r *http.Request) (approved, path string, ok bool) {
@@ -64,7 +58,7 @@ func servePreview(h *handler, t *transfer, r *http.Request, approved, path strin
 	a, err := parseAddress(r, path)
 	mediaType, _, _ := mime.ParseMediaType(r.Header.Get("Content-Type"))
 	switch {
-	case !servesPreviews(h.config, r):
+	case !h.config.previews:
 		h.fail(unknownPath{t}, r, refuse(connect.CodeUnimplemented, "the gateway serves no previews: start it with gateway.WithPreviews"))
 		return
 	case r.Method != http.MethodPost || mediaType != "application/json":

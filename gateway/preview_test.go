@@ -58,7 +58,7 @@ func (a answer) previewed(t *testing.T, status int) (p previewed) {
 const payPath, payBob = "/actors/alice/lab.v1.Account/Pay", `{"to":"bob","cents":100}`
 
 func TestPreview(t *testing.T) {
-	o, base := openLab(t)
+	o, base := openLab(t, gateway.WithPreviews())
 	first := o.curl(base, "/preview"+payPath, payBob, "Accept-Encoding", "gzip").previewed(t, 200)
 	if first.Stored || first.Reply.Cents != "400" || !strings.Contains(first.Effect.Text, "cents: 0 → 100") {
 		t.Errorf("%+v", first)
@@ -82,7 +82,10 @@ func TestPreview(t *testing.T) {
 	o.get(base, "/preview/actors/alice/lab.v1.Account/Get").want(t, 400, "invalid_argument", "application/json")
 	o.curl(base, "/preview/actors/alice/lab.v1.Account/Deposit", payBob).want(t, 404, "unimplemented")
 	o.curl(base, "/preview/grpc.health.v1.Health/Check", "{}").want(t, 404, "unimplemented")
-	o.curl(base, "/preview"+payPath, payBob, "X-Forwarded-For", "192.0.2.1").want(t, 404, "unimplemented", "WithPreviews")
+
+	plain := o.base(o.Add(gateway.With("127.0.0.1:0")))
+	o.curl(plain, "/preview"+payPath, payBob).want(t, 404, "unimplemented", "WithPreviews")
+	o.curl(plain, "/approved/"+second.Effect.ID+payPath, payBob).want(t, 404, "unimplemented", "WithPreviews")
 }
 
 func TestPreviewHidesActors(t *testing.T) {
@@ -120,7 +123,7 @@ func TestPreviewPage(t *testing.T) {
 	if _, missing := exec.LookPath("curl"); missing != nil {
 		thorough.Missing(t, "curl")
 	}
-	o, base := openLab(t)
+	o, base := openLab(t, gateway.WithPreviews())
 	_, script, _ := strings.Cut(string(page), "```sh\n")
 	script, _, _ = strings.Cut(script, "```")
 	out, failure := exec.Command("sh", "-ec", strings.ReplaceAll(script, "http://127.0.0.1:8080", base)).CombinedOutput()

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/console"
+	"github.com/cajun-go/cajun/gateway"
 )
 
 func TestScraperHasNoRights(t *testing.T) {
@@ -25,6 +26,15 @@ func TestScraperHasNoRights(t *testing.T) {
 		got, err := authorizer("password", c.token)(request)
 		if got != c.want || (err != nil) != c.isRefused {
 			t.Errorf("%+v: got %+v, %v", c, got, err)
+		}
+	}
+}
+
+func TestClientsNeedTheToken(t *testing.T) {
+	for _, c := range []struct{ token, sent, want string }{{"token", "token", "backend"}, {"token", "wrong", ""}, {"", "", ""}} {
+		got, err := clientAuthorizer(c.token)(t.Context(), gateway.Request{Header: http.Header{"Authorization": {"Bearer " + c.sent}}})
+		if got != c.want || (err == nil) != (c.want != "") {
+			t.Errorf("%+v: got %q, %v", c, got, err)
 		}
 	}
 }

@@ -178,8 +178,12 @@ type reply struct {
 
 // call calls an actor through the service, without a retry.
 func call(client *http.Client, key, method string) (r reply, err error) {
-	response, err := client.Post("https://greeter/actors/"+key+"/greeter.v1.Greeter/"+method, "application/json",
-		bytes.NewReader([]byte("{}")))
+	request, err := http.NewRequest(http.MethodPost, "https://greeter/actors/"+key+"/greeter.v1.Greeter/"+method, bytes.NewReader([]byte("{}")))
+	if err != nil {
+		return r, err
+	}
+	request.Header = http.Header{"Content-Type": {"application/json"}, "Authorization": {"Bearer " + secretValue + "token"}}
+	response, err := client.Do(request)
 	if err != nil {
 		return r, err
 	}

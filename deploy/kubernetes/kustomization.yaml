@@ -1,4 +1,4 @@
-# Three nodes and an etcd of three members. First create the Secrets greeter-console and greeter-metrics:
+# Three nodes and an etcd of three members. First create the Secrets greeter-api, greeter-console and greeter-metrics:
 # docs/deploy.md has the commands.
 # For your own cluster, set the namespace, the image and the patches in a kustomization that has this folder as a base.
 apiVersion: kustomize.config.k8s.io/v1beta1

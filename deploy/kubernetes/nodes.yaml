@@ -59,6 +59,9 @@ spec:
             - name: POD_IP
               valueFrom:
                 fieldRef: {fieldPath: status.podIP}
+            - name: API_TOKEN # for clients of the gateway
+              valueFrom:
+                secretKeyRef: {name: greeter-api, key: token}
             - name: CONSOLE_PASSWORD
               valueFrom:
                 secretKeyRef: {name: greeter-console, key: password}

@@ -1,7 +1,6 @@
 package connectlink
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/tls"
@@ -10,6 +9,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/cajun-go/cajun/internal/base/servertls"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -53,13 +53,13 @@ func requireClients(c *tls.Config, cfg *link.Config) (*tls.Config, error) {
 	hasAuthorities := own.ClientCAs != nil || roots != nil
 	replacesForClients := c.ClientAuth == tls.RequestClientCert || c.ClientAuth == tls.RequireAnyClientCert
 	replacesForAll := c.ClientAuth == tls.NoClientCert && c.InsecureSkipVerify && !hasAuthorities
-	if hasVerifier(c) && (replacesForClients || replacesForAll) {
+	if servertls.HasVerifier(c) && (replacesForClients || replacesForAll) {
 		own.ClientAuth = tls.RequireAnyClientCert
 		return own, nil
 	}
 
 	if own.ClientCAs == nil {
-		if roots == nil || hasSystemRoots(roots) {
+		if roots == nil || servertls.HasSystemRoots(roots) {
 			return nil, fmt.Errorf("%w: it has no ClientCAs, and its RootCAs are missing or contain the public authorities of the system: "+
 				"set ClientCAs to the authority that has signed the certificates of the nodes, see docs/tls.md", errUnverified)
 		}
@@ -93,32 +93,11 @@ func allowsClients(c tls.Certificate) bool {
 
 // checkServersAreVerified returns an error if the configuration of a dial accepts any server.
 func checkServersAreVerified(c *tls.Config, cfg *link.Config) error {
-	if !c.InsecureSkipVerify || hasVerifier(c) || cfg.Insecure {
+	if !c.InsecureSkipVerify || servertls.HasVerifier(c) || cfg.Insecure {
 		return nil
 	}
 	return fmt.Errorf("%w: it has InsecureSkipVerify, and neither VerifyConnection nor VerifyPeerCertificate: remove InsecureSkipVerify and "+
 		"set RootCAs; if the certificates do not name the addresses of the nodes, also set ServerName, see docs/tls.md", errUnverified)
-}
-
-func hasVerifier(c *tls.Config) bool {
-	return c.VerifyPeerCertificate != nil || c.VerifyConnection != nil
-}
-
-// hasSystemRoots reports whether a pool has all authorities of the system, as one that began as x509.SystemCertPool does.
-func hasSystemRoots(pool *x509.CertPool) bool {
-	system, err := x509.SystemCertPool()
-	if err != nil || system.Equal(x509.NewCertPool()) {
-		return false
-	}
-	//lint:ignore SA1019 The lists lack the roots only where the operating system verifies certificates. Equal covers that case.
-	public, own := system.Subjects(), pool.Subjects()
-	if len(public) == 0 {
-		return pool.Equal(system)
-	}
-	isMissing := func(subject []byte) bool {
-		return !slices.ContainsFunc(own, func(other []byte) bool { return bytes.Equal(other, subject) })
-	}
-	return !slices.ContainsFunc(public, isMissing)
 }
 
 // checkTrust returns an error if the next connection would be refused with errUnverified, so that a node does not start with such a
@@ -141,7 +120,7 @@ func (t *transport) checkTrust(ctx context.Context, cfg *link.Config, s *server)
 		return nil
 	}
 
-	err := withOwnHello(ctx, address, func(hello *tls.ClientHelloInfo) error {
+	err := servertls.WithOwnHello(ctx, address, func(hello *tls.ClientHelloInfo) error {
 		_, err := s.secure.GetConfigForClient(hello)
 		return err
 	})

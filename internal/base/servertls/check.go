@@ -2,8 +2,11 @@
 package servertls
 
 import (
+	"bytes"
 	"crypto/tls"
+	"crypto/x509"
 	"errors"
+	"slices"
 )
 
 // Check returns an error if the configuration that a user passes to WithTLS has no certificate, or accepts the
@@ -28,4 +31,26 @@ func HasCertificate(c *tls.Config) bool {
 // that the system trusts.
 func TrustsAllAuthorities(c *tls.Config) bool {
 	return c.ClientAuth >= tls.VerifyClientCertIfGiven && c.ClientCAs == nil && c.GetConfigForClient == nil
+}
+
+// HasVerifier reports whether the user has a function that verifies the certificates of peers.
+func HasVerifier(c *tls.Config) bool {
+	return c.VerifyPeerCertificate != nil || c.VerifyConnection != nil
+}
+
+// HasSystemRoots reports whether a pool has all authorities of the system, as one that began as x509.SystemCertPool does.
+func HasSystemRoots(pool *x509.CertPool) bool {
+	system, err := x509.SystemCertPool()
+	if err != nil || system.Equal(x509.NewCertPool()) {
+		return false
+	}
+	//lint:ignore SA1019 The lists lack the roots only where the operating system verifies certificates. Equal covers that case.
+	public, own := system.Subjects(), pool.Subjects()
+	if len(public) == 0 {
+		return pool.Equal(system)
+	}
+	isMissing := func(subject []byte) bool {
+		return !slices.ContainsFunc(own, func(other []byte) bool { return bytes.Equal(other, subject) })
+	}
+	return !slices.ContainsFunc(public, isMissing)
 }
