@@ -5,16 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"connectrpc.com/connect/v2"
 	connectcors "connectrpc.com/cors"
 	"github.com/rs/cors"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/base/hosts"
 )
 
-// crossOrigin contains the origins of WithCORS and the headers of WithCORSHeaders.
-type crossOrigin struct{ origins, headers []string }
+// crossOrigin contains the origins of WithCORS, the headers of WithCORSHeaders and the cookies of WithIgnoredCookies.
+type crossOrigin struct{ origins, headers, cookies []string }
 
 // allowOrigins adds CORS for the origins of WithCORS.
 func allowOrigins(c *config, next http.Handler) http.Handler {
@@ -37,20 +35,9 @@ func allowOrigins(c *config, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { allow.ServeHTTP(w, sortedNames(r)) })
 }
 
-// checkOrigin refuses a request of a web page, unless WithCORS allows its origin, or the page is from the gateway's own host. That
-// host must be a known one, because DNS rebinding gives a page the same host as the request.
-func checkOrigin(c *config, r *http.Request) error {
-	origin := r.Header.Get("Origin")
-	_, host, _ := strings.Cut(origin, "://")
-	if origin == "" || (host != "" && strings.EqualFold(host, r.Host) && hosts.Allows(host, c.hosts.names...)) ||
-		(len(c.cors.origins) > 0 && cors.New(cors.Options{AllowedOrigins: c.cors.origins}).OriginAllowed(r)) {
-		return nil
-	}
-	return foreignOrigin(origin)
-}
-
-func foreignOrigin(origin string) error {
-	return refuse(connect.CodePermissionDenied, "the gateway does not accept web pages from %.100q: allow them with gateway.WithCORS", origin)
+// allowsOrigin reports whether one of the origins or patterns of WithCORS matches the origin of a request.
+func allowsOrigin(origins []string, r *http.Request) bool {
+	return len(origins) > 0 && cors.New(cors.Options{AllowedOrigins: origins}).OriginAllowed(r)
 }
 
 // sortedNames returns the request with the header names of a preflight in lower case and sorted.

@@ -66,6 +66,7 @@ func TestInvalidOptions(t *testing.T) {
 		"WithTLS":                     gateway.WithTLS(&tls.Config{MinVersion: tls.VersionTLS13}),
 		"has no ClientCAs":            gateway.WithTLS(&tls.Config{Certificates: make([]tls.Certificate, 1), ClientAuth: tls.RequireAndVerifyClientCert}),
 		"WithTLS was given no config": gateway.WithTLS(nil),
+		"WithIgnoredCookies":          gateway.WithIgnoredCookies("_ga_*"),
 		"WithHosts":                   gateway.WithHosts("https://api.example.com"),
 	} {
 		if err := refused(t, "127.0.0.1:0", o); err == nil || !strings.Contains(err.Error(), what) {

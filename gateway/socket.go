@@ -8,13 +8,13 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"connectrpc.com/connect/v2"
 	"github.com/coder/websocket"
+	"golang.org/x/net/http/httpguts"
 
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
@@ -49,7 +49,7 @@ const (
 type socket struct {
 	*handler
 	conn *websocket.Conn
-	// raw is the connection below conn. Its deadline bounds the closing handshake.
+	// raw is the connection below conn. It carries pings and pongs, and its deadline bounds the closing handshake.
 	raw net.Conn
 	// handshake has only those headers and certificates that count for the calls.
 	handshake *http.Request
@@ -67,6 +67,7 @@ type socket struct {
 	// writing holds a token during a write, and slowWrite runs meanwhile.
 	writing   chan struct{}
 	slowWrite *time.Timer
+	pings     pings
 
 	lanes lanes
 	// share has a token for each of the gateway's slots that the socket holds.
@@ -121,25 +122,31 @@ func (h *handler) serveSocket(t *transfer, r *http.Request) {
 	}
 	if !isUpgrade(r) {
 		releaseNode()
-		t.Header().Set("Upgrade", "websocket")
+		// Without the header Upgrade, which makes a response malformed in HTTP/2, also behind a proxy.
 		h.fail(withStatus{t, http.StatusUpgradeRequired}, r, refuse(connect.CodeInvalidArgument,
-			"the request is no WebSocket handshake: connect over HTTP/1.1, and let proxies pass the headers Upgrade and Connection on"))
+			"the request is no WebSocket handshake: connect over HTTP/1.1, and let proxies pass the headers Upgrade and Connection on; "+
+				"if the gateway has refused a page's handshake, its log has the reason"))
 		return
 	}
 
-	upgraded := &hijacked{ResponseWriter: t}
-	conn, err := websocket.Accept(upgraded, r, &websocket.AcceptOptions{InsecureSkipVerify: true}) // admitSocket has checked Origin
+	s := &socket{handler: h, handshake: handshake, info: h.describer.describe(handshake),
+		closing: closing, greeted: make(chan struct{}), left: make(chan struct{}), writing: make(chan struct{}, 1), idle: sleep.NewBell(),
+		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation), share: make(chan struct{}, slotsPerSocket(h.config)),
+		closeAsked: sleep.NewBell()}
+	upgraded := &hijacked{transfer: t}
+	s.conn, err = websocket.Accept(upgraded, r, &websocket.AcceptOptions{
+		InsecureSkipVerify: true, // admitSocket has checked Origin
+		OnPingReceived:     s.onPing,
+		OnPongReceived:     s.pings.onPong,
+	})
 	if err != nil {
 		h.config.logger.Debug("a WebSocket handshake failed", "error", err) // Accept has answered
 		return
 	}
 	t.place.releaseSlot()
-	conn.SetReadLimit(-1) // the reader has its own limit, with a clearer reason
+	s.raw = upgraded.conn
+	s.conn.SetReadLimit(-1) // the reader has its own limit, with a clearer reason
 
-	s := &socket{handler: h, conn: conn, raw: upgraded.conn, handshake: handshake, info: h.describer.describe(handshake),
-		closing: closing, greeted: make(chan struct{}), left: make(chan struct{}), writing: make(chan struct{}, 1), idle: sleep.NewBell(),
-		open: make(map[*operation]struct{}), byID: make(map[uint64]*operation), share: make(chan struct{}, slotsPerSocket(h.config)),
-		closeAsked: sleep.NewBell()}
 	s.ctx, s.end = context.WithCancelCause(r.Context())
 	s.run()
 	releaseNode() // an interceptor that ignores its context must not keep the node from stopping
@@ -164,7 +171,9 @@ func (h *handler) admitSocket(closing context.Context, t *transfer, r *http.Requ
 }
 
 func isUpgrade(r *http.Request) bool {
-	return r.Method == http.MethodGet && r.ProtoMajor == 1 && strings.EqualFold(r.Header.Get("Upgrade"), "websocket")
+	isHTTP11 := r.ProtoMajor == 1 && r.ProtoMinor >= 1
+	has := func(name, token string) bool { return httpguts.HeaderValuesContainsToken(r.Header[name], token) }
+	return r.Method == http.MethodGet && isHTTP11 && has("Connection", "upgrade") && has("Upgrade", "websocket")
 }
 
 func canHijack(w http.ResponseWriter) bool {
@@ -178,12 +187,13 @@ func canHijack(w http.ResponseWriter) bool {
 
 // hijacked keeps the connection that package websocket takes over.
 type hijacked struct {
-	http.ResponseWriter
+	*transfer
 	conn net.Conn
 }
 
-// Hijack implements http.Hijacker.
+// Hijack implements http.Hijacker. It first flushes the response, because writers such as that of Gin hold the status back.
 func (h *hijacked) Hijack() (net.Conn, *bufio.ReadWriter, error) {
+	h.Flush()
 	conn, buffers, err := http.NewResponseController(h.ResponseWriter).Hijack()
 	h.conn = conn
 	return conn, buffers, err
@@ -222,6 +232,10 @@ func (s *socket) run() {
 	frame := websocket.CloseError{Code: websocket.StatusGoingAway, Reason: socketClosingText}
 	errors.As(context.Cause(s.ctx), &frame)
 	_ = s.raw.SetDeadline(time.Now().Add(lastWrites))
+	select {
+	case s.writing <- struct{}{}: // the close frame follows the current write
+	case <-time.After(lastWrites):
+	}
 	_ = s.conn.Close(frame.Code, frame.Reason) // the client may be gone
 }
 
@@ -257,7 +271,7 @@ func (s *socket) retire(frame error) {
 	s.tasks.Go(func() {
 		defer close(informed)
 		_ = s.write([]byte(closingFrame)) // after an error, the ping fails too
-		s.ping(time.Now().Add(limit))     // the pong follows all frames that the client has sent before it got the notice
+		s.ping(limit)                     // the pong follows all frames that the client has sent before it got the notice
 	})
 	select {
 	case <-informed:
@@ -316,7 +330,6 @@ func (s *socket) keepAlive() {
 	beat := time.NewTicker(heartbeat)
 	defer beat.Stop()
 	usedAt := time.Now()
-	answeredAt := usedAt
 	for {
 		select {
 		case <-beat.C:
@@ -331,25 +344,10 @@ func (s *socket) keepAlive() {
 			s.idle.Ring()
 		}
 
-		if s.ping(answeredAt.Add(s.config.silence)) {
-			answeredAt = time.Now()
-		} else if time.Since(answeredAt) >= s.config.silence {
+		if !s.ping(s.config.silence - heartbeat) {
 			s.end(closeWith(statusNoPong, "no ping was answered for %v: keep reading from the socket", s.config.silence))
 		}
 	}
-}
-
-// ping sends a heartbeat, because scripts cannot see pings, and then a ping. It reports whether the pong has arrived by the deadline.
-func (s *socket) ping(deadline time.Time) bool {
-	err := s.write([]byte("{}"))
-	if err != nil {
-		return false
-	}
-
-	// Not s.ctx, for the same reason as in write. Ping returns when run closes the connection.
-	ctx, cancel := context.WithDeadline(context.Background(), deadline)
-	defer cancel()
-	return s.conn.Ping(ctx) == nil
 }
 
 func (s *socket) openCount() int {
@@ -360,17 +358,35 @@ func (s *socket) openCount() int {
 
 // write sends a frame. It waits while the client does not read, so frames never pile up in the gateway.
 func (s *socket) write(frame []byte) error {
+	if err := s.beginWrite(); err != nil {
+		return err
+	}
+	defer s.endWrite()
+	// The end of a context would close the connection without a close frame. The deadline that run sets ends this write instead.
+	return s.conn.Write(context.Background(), websocket.MessageText, frame)
+}
+
+// beginWrite waits for the turn to send one frame, and starts its timeout. Queued pongs go first, so that they do not wait for all
+// replies. Unless it fails, call endWrite.
+func (s *socket) beginWrite() error {
 	select {
 	case s.writing <- struct{}{}:
-		defer func() { <-s.writing }()
 	case <-s.ctx.Done():
-	}
-	if s.ctx.Err() != nil {
 		return s.ctx.Err()
 	}
 
 	s.slowWrite.Reset(s.config.transferTimeout)
-	defer s.slowWrite.Stop()
-	// The end of a context would close the connection without a close frame. The deadline that run sets ends this write instead.
-	return s.conn.Write(context.Background(), websocket.MessageText, frame)
+	err := s.ctx.Err()
+	if err == nil {
+		err = s.writePongs()
+	}
+	if err != nil {
+		s.endWrite()
+	}
+	return err
+}
+
+func (s *socket) endWrite() {
+	s.slowWrite.Stop()
+	<-s.writing
 }

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"connectrpc.com/connect/v2"
-	"github.com/rs/cors"
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/cajun-go/cajun"
@@ -25,28 +23,32 @@ func trustedHandshake(c *config, r *http.Request) (*http.Request, error) {
 	}
 
 	origin := r.Header.Get("Origin")
-	if origin == "" || isOwnOrigin(origin, r) {
+	if origin == "" {
+		return trusted, nil
+	}
+	// A page cannot add headers to a handshake, so those of proxies are genuine.
+	fault := targetOf(r).check(origin, c.hosts)
+	if fault == "" {
 		return trusted, nil
 	}
 
 	named := slices.DeleteFunc(slices.Clone(c.cors.origins), func(allowed string) bool { return allowed == "*" })
-	isNamed := len(named) > 0 && cors.New(cors.Options{AllowedOrigins: named}).OriginAllowed(r)
+	isNamed := allowsOrigin(named, r)
 	allowsAll := len(named) < len(c.cors.origins)
+	cookies := cookiesBesides(r, c.cors.cookies)
 	hasCertificate := r.TLS != nil && len(r.TLS.PeerCertificates) > 0
-	hasCookies := len(r.Header.Values("Cookie")) > 0
 	hasCredentials := hasCertificate || r.Header.Get("Authorization") != ""
 	switch {
 	case !isNamed && !allowsAll:
-		return nil, foreignOrigin(origin)
-	case hasCookies: // a middleware may have turned them into an identity already
-		return nil, refuse(connect.CodePermissionDenied,
-			"a WebSocket from the origin %.100q must not have cookies: serve the page from the gateway's origin, or call over HTTP", origin)
+		return nil, refusePage(c, r, fault, "")
+	case len(cookies) > 0: // a middleware may have turned them into an identity already
+		return nil, refusePage(c, r, foreignCookie, fmt.Sprintf(" and the cookies %.40q", cookies[:min(len(cookies), maxNamedCookies)]))
 	case !isNamed && hasCredentials: // a proxy may have turned them into other headers
-		return nil, refuse(connect.CodePermissionDenied,
-			`the browser has attached credentials to a WebSocket from %.100q, which "*" does not allow: name the origin in gateway.WithCORS`, origin)
+		return nil, refusePage(c, r, foreignCredentials, "")
 	}
 
 	// As with CORS, what the browser attaches by itself does not count for another origin.
+	trusted.Header.Del("Cookie")
 	trusted.Header.Del("Authorization")
 	if hasCertificate {
 		anonymous := *r.TLS
@@ -57,12 +59,22 @@ func trustedHandshake(c *config, r *http.Request) (*http.Request, error) {
 	return trusted, nil
 }
 
-// isOwnOrigin reports whether a page comes from the host of the request, which the gateway has accepted. A page without TLS is foreign
-// to a gateway with TLS, because anyone on the network can forge it.
-func isOwnOrigin(origin string, r *http.Request) bool {
-	scheme, host, _ := strings.Cut(origin, "://")
-	hasTLS := r.TLS != nil || strings.EqualFold(r.Header.Get("X-Forwarded-Proto"), "https")
-	return host != "" && strings.EqualFold(host, r.Host) && (scheme == "https" || !hasTLS)
+// maxNamedCookies is how many cookies a refusal names.
+const maxNamedCookies = 10
+
+// cookiesBesides returns the names of a request's cookies, except for the ignored ones. Request.Cookies would skip invalid cookies, which
+// a proxy may still read.
+func cookiesBesides(r *http.Request, ignored []string) (names []string) {
+	for cookie := range strings.SplitSeq(strings.Join(r.Header.Values("Cookie"), ";"), ";") {
+		name, _, hasName := strings.Cut(strings.TrimSpace(cookie), "=")
+		switch {
+		case hasName && !slices.Contains(ignored, name):
+			names = append(names, name)
+		case !hasName && name != "":
+			names = append(names, "") // the text is the value
+		}
+	}
+	return names
 }
 
 // withFrameHeaders returns a copy of a handshake with the headers of a frame. A frame can only add headers that are meant for scripts.

@@ -78,6 +78,7 @@ func (p *pipeServer) handshake(t testing.TB, headers ...string) (*websocket.Conn
 	for i := 0; i < len(headers); i += 2 {
 		options.HTTPHeader.Add(headers[i], headers[i+1])
 	}
+	options.Host = options.HTTPHeader.Get("Host")
 	conn, response, err := websocket.Dial(t.Context(), "ws://api.example.com/cajun/socket", options)
 	if response == nil {
 		t.Fatal(err)
