@@ -9,7 +9,10 @@ import (
 	"time"
 )
 
-// This file serves the script for web pages.
+// This file serves the script for web pages. The folder script has its sources.
+
+//go:generate npm ci --prefix script --ignore-scripts --no-audit --no-fund --loglevel=error
+//go:generate node script/build.js
 
 var (
 	//go:embed watch.js

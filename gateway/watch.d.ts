@@ -1,12 +1,12 @@
 // The types of /cajun/watch.js.
 
-/** Returns a client that sends calls, streams and watches over one WebSocket. Without `gateway.WithSocket()`, it warns and falls back to HTTP. */
+/** Returns a client that sends calls, streams and watches over one WebSocket. While only the socket fails, it warns and uses HTTP. */
 export function connect(baseUrl: string | URL | readonly (string | URL)[] | undefined, options: SocketOptions): LiveSocket;
 /** Returns a client for a gateway. With a list, it takes the next gateway after each failure. The default is the page's own origin. */
 export function connect(baseUrl?: string | URL | readonly (string | URL)[], options?: Options): Live;
 
 export interface Options {
-  /** The headers of each new stream. After `unauthenticated`, a function is asked once more before the watch gets that error. */
+  /** The headers of each connection. After `unauthenticated`, a function is asked again before a stream or a watch ends with that error. */
   headers?: Record<string, string> | (() => Record<string, string> | Promise<Record<string, string>>);
   /** Is told when the connection begins to work or fails. The script connects again by itself, and the watches lose nothing. */
   onStatus?: (status: "online" | "offline", reason?: { code: string; message?: string }) => void;
@@ -56,9 +56,9 @@ export interface LiveSocket extends Live {
   /** Is `call` without a reply. Errors go to `onError`. If the connection is lost, recent sends can be lost without an error. */
   send<Request extends object = object>(method: string, key: string, request: Request, options?: CallOptions): void;
   /**
-   * Calls `callback` with each event of a stream, and returns the function that stops it. After a lost connection or a move of the actor,
-   * the script opens the stream again with the same request, and the events in between are missed. `onEnd` is called if the actor ends
-   * the stream without an error.
+   * Calls `callback` with each event of a stream, and returns the function that stops it. After a failure that may pass, the script opens
+   * the stream again with the same request, and `callback` gets an error with `missed`. `onEnd` is called if the actor ends the stream
+   * without an error.
    */
   stream<Event = any, Request extends object = object>(
     method: string,
@@ -79,8 +79,10 @@ export interface CallOptions {
 }
 
 export interface CallError extends Omit<WatchError, "restarted"> {
-  /** A retry is safe after "NOT_EXECUTED" and "NOT_COMMITTED". It is missing if a stream only waits for a connection. */
+  /** A retry is safe after "NOT_EXECUTED" and "NOT_COMMITTED". It is missing if a stream has lost its connection. */
   outcome?: "NOT_EXECUTED" | "NOT_COMMITTED" | "MAYBE_EXECUTED" | "ANSWERED";
   /** The seconds to wait after load shedding. */
   retryAfter?: number;
+  /** True if a stream is being opened again, so events may be missing. A call that you make now reaches the actor after the opening. */
+  missed?: boolean;
 }

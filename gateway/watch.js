@@ -1,903 +1,212 @@
-// Watches methods of actors. Each gateway serves this module at /cajun/watch.js, and its types at /cajun/watch.d.ts.
+// Code generated from gateway/script/src. DO NOT EDIT.
+//
+// The client of a Cajun gateway. Each gateway serves this module at /cajun/watch.js, and its types at /cajun/watch.d.ts.
 //
 //   const live = connect("https://api.example.com", { headers: async () => ({ Authorization: await token() }) });
 //   const stop = live.watch("bank.v1.Account/Balance", "alice", {}, (reply, error) => show(reply ?? error));
-//
-// With { socket: true }, one WebSocket carries the watches, and also calls and streams (see Session). Otherwise:
-//
-// The watches share streams of cajun.watch.v1.WatchService. To add or remove one, and after a failure, the script opens the stream again
-// with the tag of the last update of each watch. A tag changes only together with a call of the callback, so no page is lost or repeated.
-//
-// Over HTTP/1.1, all tabs of a browser share six connections to a gateway. So only some streams stay open. The others poll: they close
-// when each watch has its result, and open again after a pause.
 
-const WATCHES_PER_STREAM = 256;
-const SILENCE_MS = 35_000; // the gateway sends a heartbeat every 15 s
-const FIRST_PAUSE_MS = 1000, LONGEST_PAUSE_MS = 30_000;
-const GATHER_MS = 10; // watches that begin together open their stream once
-const HIDDEN_MS = 30_000; // failures that may pass are hidden from the watches for so long, like those of nodes
-const REFUSALS = ["invalid_argument", "permission_denied", "unauthenticated"];
-const HEALTHY_MS = 3000; // after a stream that has lasted so long, the pauses begin anew
-const OPEN_STREAMS = 4; // over HTTP/1.1; two connections are left for calls and polls
-const POLL_MS = 1000, BUSY_POLL_MS = 100; // the pause after a poll without and with a new result
-const CODES = ["canceled", "unknown", "invalid_argument", "deadline_exceeded", "not_found", "already_exists", "permission_denied",
-  "resource_exhausted", "failed_precondition", "aborted", "out_of_range", "unimplemented", "internal", "unavailable", "data_loss", "unauthenticated"];
-// The Connect protocol gives these codes to an answer without one, such as that of a proxy.
-const CODE_OF_STATUS = { 400: "internal", 401: "unauthenticated", 403: "permission_denied", 404: "unimplemented", 429: "unavailable",
-  502: "unavailable", 503: "unavailable", 504: "unavailable" };
-const CODE_OF_CLOSE = { 1008: "invalid_argument", 1009: "resource_exhausted", 1013: "resource_exhausted", 4000: "internal", 4002: "resource_exhausted" };
-const ABANDONED = 4999; // any close code but the normal ones
-const MAX_WAITING = 256; // calls that wait for a connection; a gateway queues as many for one actor
-const MAX_OPEN = 768; // on one socket; the gateway's limit also counts the calls of send
-const WAIT_MS = 10_000; // how long a call without a timeout waits for a connection
-const LATE_MS = 1000; // after its deadline, a call still waits for the gateway's error, which has the exact outcome
-const FIRST_RETRY_MS = 100; // of a socket and of a stream on it
-const RENEW_MS = 10_000; // a socket asks for the headers again, so that it has a new token before the old one expires
-const NO_SOCKET = "cajun: no WebSocket could be opened, so calls use HTTP, and their order is not guaranteed. The gateway needs gateway.WithSocket(), " +
-  "a proxy must pass WebSockets on, and a page from another origin must have no cookies for the gateway.";
-const PASSING = ["unavailable", "resource_exhausted", "deadline_exceeded", "aborted"];
 
-export function connect(baseUrl = "", { headers = () => ({}), onStatus = () => {}, onError = console.error, socket = false } = {}) {
-  const gateways = [baseUrl].flat().map((url) => String(url).replace(/\/+$/, ""));
-  if (gateways.length === 0) throw new TypeError("connect needs the URL of at least one gateway");
-  const streams = new Set();
-  let status, session;
-  const client = {
-    gateways, headers: typeof headers === "function" ? headers : () => headers, current: 0, onError,
-    report(error) {
-      const now = session?.failed || [...streams].some((s) => s.failed) ? "offline" : "online";
-      if (now !== status) guard(onStatus, (status = now), error);
-    },
-    forget: (stream) => streams.delete(stream),
-    watchOverHttp(watch) {
-      const stream = [...streams].find((s) => s.watches.size < WATCHES_PER_STREAM) ?? new Stream(client);
-      streams.add(stream);
-      stream.add(watch);
-      return () => stream.remove(watch);
-    },
-  };
-  const live = {
-    watch(method, key, request, callback) {
-      const watch = { ...operation("watch", method, key, request, callback), tag: "", resend: false };
-      return socket ? begin(watch) : client.watchOverHttp(watch);
-    },
-    close() {
-      session?.close();
-      session = undefined;
-      for (const stream of streams) for (const watch of stream.watches) stream.remove(watch);
-    },
-  };
-  const begin = (op) => (session ??= new Session(client)).add(op);
-  if (!socket) return live;
-  return {
-    ...live,
-    call: (method, key, request, options) => new Promise((resolve, reject) => {
-      const settle = (reply, error) => (error ? reject(error) : resolve(reply));
-      begin({ ...operation("call", method, key, request, settle), ...callOptions(options) });
-    }),
-    send(method, key, request, options) {
-      const report = (_, error) => error && onError({ ...error, method, key });
-      begin({ ...operation("call", method, key, request, report), ...callOptions(options), isSend: true });
-    },
-    stream: (method, key, request, callback, { onEnd = () => {} } = {}) => begin({ ...operation("stream", method, key, request, callback), onEnd }),
-  };
+// src/failure.js
+var HIDDEN_MS = 3e4;
+var FIRST_PAUSE_MS = 100;
+var LONGEST_PAUSE_MS = 3e4;
+var FINAL_CODES = [
+  "invalid_argument",
+  "not_found",
+  "already_exists",
+  "permission_denied",
+  "failed_precondition",
+  "out_of_range",
+  "unimplemented",
+  "data_loss",
+  "unauthenticated"
+];
+var PASSING_CODES = ["canceled", "unknown", "deadline_exceeded", "resource_exhausted", "aborted", "internal", "unavailable"];
+function mayPass(failure) {
+  return PASSING_CODES.includes(failure.code);
+}
+function isRefusal(failure) {
+  return ["invalid_argument", "permission_denied", "unauthenticated"].includes(failure.code);
+}
+function isExpiry(failure) {
+  return failure?.code === "unauthenticated" && failure.outcome !== "ANSWERED";
+}
+function isFailure(value) {
+  return FINAL_CODES.includes(value?.code) || PASSING_CODES.includes(value?.code);
+}
+function asFailure(thrown) {
+  const message = thrown instanceof Object && "message" in thrown ? String(thrown.message) : void 0;
+  if (isFailure(thrown)) return { ...thrown, message: message ?? "" };
+  return unavailable(message ?? String(thrown));
+}
+function unavailable(message) {
+  return { code: "unavailable", message };
+}
+function forPage(failure, last) {
+  return { ...failure, message: failure.message ?? "", details: failure.details ?? [], last };
+}
+function backoff(firstMs, round, jitter = Math.random()) {
+  return jitter * Math.min(firstMs * 2 ** round, LONGEST_PAUSE_MS);
 }
 
-// operation returns a call, a stream or a watch. It throws for arguments that would spoil the connection that it shares with others.
-function operation(type, method, key, request, callback) {
-  if (typeof method !== "string" || typeof key !== "string" || typeof callback !== "function") {
-    throw new TypeError(`call ${type}("package.Service/Method", key, request${type === "call" ? "" : ", callback"}), with a string as the key`);
-  }
-  if (/\p{Surrogate}/u.test(method + key)) throw new TypeError("the key is not valid Unicode");
-  const json = JSON.stringify(request ?? {});
-  if (json === undefined) throw new TypeError("the request must be an object");
-  return { type, method, key, json, callback, renewed: false, failures: 0 };
+// src/link.js
+var HEALTHY_MS = 3e3;
+var SILENCE_MS = 35e3;
+var MAX_WAITING = 256;
+function timeLeft(deadline) {
+  return Math.max(1, Math.ceil(deadline - Date.now()));
 }
 
-function callOptions({ timeoutMs, idempotencyKey } = {}) {
-  if (timeoutMs !== undefined && !(timeoutMs > 0 && timeoutMs <= 2e9)) throw new TypeError("timeoutMs must be from 1 to 2000000000");
-  if (idempotencyKey !== undefined && (typeof idempotencyKey !== "string" || /\p{Surrogate}/u.test(idempotencyKey))) {
-    throw new TypeError("idempotencyKey must be a string of valid Unicode");
-  }
-  return { deadline: timeoutMs && Date.now() + Number(timeoutMs), idempotencyKey };
-}
-
-// A Session runs calls, streams and watches over one link at a time. It sends each call at most once, and in the order of the page.
-// Streams and watches are opened again until the page stops them.
-class Session {
-  failed = false;
-  #client;
-  #link; // a SocketLink or an HttpLink
-  #isReady = false; // the link takes frames
-  #isConnecting = false;
-  #isClosed = false;
-  #isHidden = false; // between pagehide and pageshow
-  #listening = new AbortController();
-  #retiredAt = -Infinity; // when a socket was last replaced for its cookies
-  #hasWarned = false;
-  #closedAt = -Infinity; // when the last planned close has ended, or Infinity during one
-  #next; // the timer for the next link
-  #failures = 0;
-  #failedAt; // when the failures in a row began
-  #waiting = new Set(); // the operations that have not been sent, in their order
-  #open = new Map(); // by ID
-  #subscriptions = new Set(); // the streams and watches, wherever they are
-  #lastId = 0;
-
-  constructor(client) {
-    this.#client = client;
-    const { signal } = this.#listening;
-    globalThis.addEventListener?.("pagehide", () => this.#hide(), { signal });
-    globalThis.addEventListener?.("pageshow", () => this.#show(), { signal });
-  }
-
-  // A browser can keep a page that the user has left in its back/forward cache, with the socket open. Its streams would not end.
-  #hide() {
-    this.#isHidden = true;
-    clearTimeout(this.#next);
-    this.#link?.close();
-    this.#link = undefined;
-    this.#isReady = this.#isConnecting = false;
-    this.#closedAt = -Infinity;
-    this.#abandon({ code: "unavailable", message: "the user has left the page before the reply arrived" });
-  }
-
-  #show() {
-    if (!this.#isHidden) return;
-    this.#isHidden = false;
-    if (this.#waiting.size > 0 || this.failed) this.#connect();
-  }
-
-  // add returns the function that stops the operation.
-  add(op) {
-    if (op.type !== "call") this.#subscriptions.add(op);
-    op.onLast = () => this.#stop(op); // for a watch that a Stream serves
-    this.#enqueue(op);
-    return op.onLast;
-  }
-
-  close() {
-    this.#isClosed = true;
-    this.#listening.abort();
-    clearTimeout(this.#next);
-    for (const op of this.#subscriptions) this.#stop(op);
-    for (const op of this.#waiting) this.#refuse(op, "canceled", "close was called before the call was sent");
-    this.#link?.close();
-    this.#abandon({ code: "canceled", message: "close was called before the reply arrived" });
-  }
-
-  #enqueue(op) {
-    if (this.#isReady) return this.#transmit(op);
-    if (op.type === "call") {
-      const calls = [...this.#waiting].filter((other) => other.type === "call").length;
-      if (calls >= MAX_WAITING) return this.#refuse(op, "resource_exhausted", "too many calls wait for a connection");
-      this.#limitWait(op);
-    }
-    this.#waiting.add(op);
-    if (!this.#isConnecting && !this.#link && !this.#isHidden) this.#connect();
-  }
-
-  // Without a timeout, a call outlasts a planned close, which can wait for a slow call.
-  #limitWait(op) {
-    op.timer = setTimeout(() => {
-      if (!op.deadline && Date.now() - this.#closedAt < WAIT_MS) this.#limitWait(op);
-      else this.#refuse(op, "unavailable", "there is no connection to a gateway");
-    }, op.deadline ? op.deadline - Date.now() : WAIT_MS);
-  }
-
-  #transmit(op) {
-    clearTimeout(op.timer);
-    this.#waiting.delete(op);
-    if (this.#open.size >= MAX_OPEN) return this.#refuse(op, "resource_exhausted", `${MAX_OPEN} calls, streams and watches are open`);
-    if (op.deadline <= Date.now()) return this.#refuse(op, "deadline_exceeded", "the deadline passed before the call was sent");
-    if (!op.isSend) this.#open.set((op.id = ++this.#lastId), op);
-    if (!op.isSend && op.deadline) op.timer = setTimeout(() => this.#giveUp(op), timeLeft(op.deadline) + LATE_MS);
-    this.#link.send(op);
-  }
-
-  #giveUp(op) {
-    this.#stop(op);
-    const message = "the gateway has not answered by the deadline";
-    guard(op.callback, undefined, { code: "deadline_exceeded", message, details: [], outcome: "MAYBE_EXECUTED", last: true });
-  }
-
-  #refuse(op, code, message) {
-    this.#stop(op);
-    guard(op.callback, undefined, { code, message, details: [], outcome: "NOT_EXECUTED", last: true });
-  }
-
-  #stop(op) {
-    clearTimeout(op.timer);
-    this.#waiting.delete(op);
-    this.#subscriptions.delete(op);
-    if (this.#open.delete(op.id)) this.#link.cancel(op);
-  }
-
-  async #connect() {
-    const client = this.#client, gateway = client.current, url = client.gateways[gateway];
-    let readyAt = Infinity;
-    const events = {
-      ready: () => {
-        readyAt = Date.now();
-        this.#isReady = true;
-        for (const op of this.#waiting) if (this.#isReady) this.#transmit(op);
-        this.failed = false;
-        client.report();
-      },
-      frame: (frame) => this.#receive(frame),
-      closing: () => {
-        this.#isReady = false; // later calls wait for the next link, so that they overtake none
-        this.#closedAt = Infinity;
-      },
-      lost: (error, isPlanned) => {
-        this.#closedAt = Math.min(this.#closedAt, Date.now());
-        this.#link = undefined;
-        this.#isReady = false;
-        if (this.#isClosed) return;
-        if (Date.now() - readyAt > HEALTHY_MS) this.#failures = 0;
-        if (client.current === gateway) client.current = (gateway + 1) % client.gateways.length;
-        this.#isConnecting = true;
-        this.#next = setTimeout(() => {
-          this.#isConnecting = false;
-          if (this.#waiting.size > 0 || this.failed) this.#connect();
-        }, backoff(Math.floor(this.#failures++ / client.gateways.length)));
-        this.#abandon(error);
-        if (!isPlanned && !this.#isClosed) this.#failed(error);
-      },
-    };
-
-    this.#isConnecting = true;
-    const socket = (this.#link = new SocketLink(client, url, events));
-    const fallsBack = await socket.open();
-    if (this.#link !== socket) return;
-    this.#isConnecting = false;
-    if (fallsBack && !this.#isClosed) {
-      if (!this.#hasWarned) console.warn(NO_SOCKET);
-      this.#hasWarned = true;
-      this.#link = new HttpLink(client, url, events);
-      events.ready();
-    }
-  }
-
-  // abandon handles the operations of a link that has ended.
-  #abandon(error) {
-    const open = [...this.#open.values()];
-    this.#open.clear();
-    this.#waiting = new Set([...open.filter((op) => this.#subscriptions.has(op)), ...this.#waiting]);
-    for (const op of open.filter(({ type }) => type === "call")) {
-      clearTimeout(op.timer);
-      guard(op.callback, undefined, { details: [], ...error, outcome: "MAYBE_EXECUTED", last: true });
-    }
-  }
-
-  #failed(error) {
-    if (!this.failed) this.#failedAt = Date.now();
-    this.failed = true;
-    this.#client.report(error);
-    if (REFUSALS.includes(error.code)) for (const op of [...this.#waiting]) if (op.type === "call") this.#refuse(op, error.code, error.message);
-    if (!REFUSALS.includes(error.code) && Date.now() - this.#failedAt < HIDDEN_MS) return;
-    for (const op of [...this.#subscriptions]) this.#warn(op, error);
-  }
-
-  // warn tells a stream or a watch once about a failure that the script still tries to repair.
-  #warn(op, error) {
-    if (op.resend || !this.#subscriptions.has(op)) return;
-    op.resend = true;
-    guard(op.callback, undefined, { message: "", details: [], ...error, last: false });
-  }
-
-  #receive({ id, method, key, reply, error, tag, last }) {
-    if (error) error = { message: "", details: [], ...error, last: Boolean(last) };
-    const isExpired = error?.code === "unauthenticated" && error.outcome !== "ANSWERED";
-    const renewal = isExpired ? this.#renew() : undefined;
-    if (id === undefined) return guard(this.#client.onError, { ...error, method, key });
-
-    const op = this.#open.get(id);
-    if (!op) return;
-    if (last) this.#open.delete(id);
-    if (op.type === "call") {
-      clearTimeout(op.timer);
-      const settle = () => guard(op.callback, reply, error);
-      return renewal ? renewal.then(settle) : settle(); // a retry of the page then has the new headers
-    }
-
-    if (last && isExpired && !op.renewed) {
-      op.renewed = true;
-      op.mustAnswer = true; // only a result shows that the new headers work
-      return renewal.then(() => this.#subscriptions.has(op) && this.#enqueue(op));
-    }
-    if (last && PASSING.includes(error?.code) && error.outcome !== "ANSWERED") return this.#reopen(op, error);
-    if (last) this.#subscriptions.delete(op);
-    if (last && !error) return guard(op.onEnd);
-
-    const isKnown = tag !== undefined && tag === op.tag && !op.resend && !last;
-    Object.assign(op, { tag: tag ?? op.tag, resend: false, renewed: false, mustAnswer: false });
-    op.workedAt ??= Date.now();
-    if (error?.details.some((detail) => detail.type === "cajun.watch.v1.LogRestarted")) error.restarted = true;
-    if (!isKnown) guard(op.callback, reply, error);
-  }
-
-  // renew follows an expired credential. If the page has no new headers, it may have a new cookie, which only a handshake carries.
-  async #renew() {
-    const link = this.#link, isSame = await link.renew();
-    if (!isSame || link !== this.#link || !this.#isReady || Date.now() - this.#retiredAt < RENEW_MS) return;
-    this.#retiredAt = Date.now();
-    link.retire();
-  }
-
-  // reopen opens a stream or a watch again after a failure that may pass, such as a move of its actor.
-  #reopen(op, error) {
-    if (Date.now() - op.workedAt > HEALTHY_MS) op.failures = 0;
-    if (op.workedAt || op.failures === 0) op.failedAt = Date.now();
-    op.workedAt = undefined;
-    op.timer = setTimeout(() => this.#enqueue(op), (error.retryAfter ?? 0) * 1000 + backoff(op.failures++));
-    if (Date.now() - op.failedAt >= HIDDEN_MS) this.#warn(op, error);
-  }
-}
-
-// A SocketLink is one WebSocket. docs/websocket.md specifies its frames.
-class SocketLink {
-  #client;
-  #url;
-  #events;
-  #socket;
-  #isOver = false;
-  #isClosing = false;
-  #silence; // the timer for a missing heartbeat
-  #heardAt = 0;
-  #headers; // the last headers frame
-  #renewedAt = Date.now();
-  #renewal;
-
-  constructor(client, url, events) {
-    this.#client = client;
-    this.#url = url + "/cajun/socket";
-    this.#events = events;
-  }
-
-  // open returns true if the gateway can only be reached over HTTP. Otherwise the link reports that it is ready or lost.
-  async open() {
-    if (!globalThis.WebSocket) return true;
-    this.#expectFrame();
-    try {
-      this.#headers = await this.#headersFrame();
-      // A browser does not tell why a handshake has failed, but a plain request does. 404 is from a gateway without sockets. 426 is from
-      // one that has just come back, or whose proxy passes no WebSockets on.
-      for (let attempt = 1; !this.#isOver && !(await this.#handshake()) && !this.#isOver; attempt++) {
-        const response = await fetch(this.#url, { cache: "no-store" }), refusal = await refusalOf(response);
-        if (response.status !== 404 && response.status !== 426) throw refusal;
-        if (response.status === 404 || attempt === 2) return this.#finish();
-      }
-    } catch (error) {
-      this.#lose(asFailure(error));
-    }
-    return false;
-  }
-
-  #handshake() {
-    return new Promise((resolve) => {
-      const socket = (this.#socket = new WebSocket(new URL(this.#url, globalThis.location?.href).href.replace(/^http/, "ws")));
-      let isOpen = false, isReady = false;
-      socket.onopen = () => {
-        resolve((isOpen = true));
-        socket.send(this.#headers);
-      };
-      socket.onerror = () => resolve(false);
-      socket.onclose = ({ code, reason }) => {
-        resolve(false);
-        const error = { code: CODE_OF_CLOSE[code] ?? "unavailable", message: reason || "the connection has ended" };
-        if (isOpen) this.#lose(error, this.#isClosing);
-      };
-      socket.onmessage = ({ data }) => {
-        if (this.#isOver) return;
-        const frame = JSON.parse(data);
-        this.#expectFrame();
-        if (Date.now() - this.#renewedAt >= RENEW_MS) this.renew();
-        if (frame.closing) {
-          this.#beginClosing();
-        } else if (frame.id !== undefined || frame.error) {
-          this.#events.frame(frame);
-        } else if (!isReady && !this.#isClosing) {
-          isReady = true;
-          this.#events.ready();
-        }
-      };
-    });
-  }
-
-  send({ type, id, method, key, json, deadline, idempotencyKey, tag, resend, mustAnswer }) {
-    const fields = type === "watch" ? { tag, resend: resend || mustAnswer } : { timeoutMs: timeLeft(deadline), idempotencyKey };
-    this.#socket.send(`${JSON.stringify({ type, id, method, key, ...fields }).slice(0, -1)},"request":${json}}`);
-  }
-
-  cancel({ id }) {
-    this.#socket.send(JSON.stringify({ type: "cancel", id }));
-  }
-
-  // renew sends the page's headers if they have changed. If it cannot get them in time, the old ones stay. It returns true if
-  // the page has given the same ones again.
-  renew() {
-    this.#renewedAt = Date.now();
-    let isSame = false;
-    return (this.#renewal ??= new Promise((resolve) => {
-      const timer = setTimeout(resolve, RENEW_MS);
-      this.#headersFrame().then((frame) => {
-        isSame = frame === this.#headers;
-        if (!isSame && !this.#isOver) this.#socket.send((this.#headers = frame));
-      }).catch((error) => guard(this.#client.onError, asFailure(error))).then(() => resolve(clearTimeout(timer)));
-    }).then(() => {
-      this.#renewal = undefined;
-      return isSame;
-    }));
-  }
-
-  // retire asks the gateway to close the socket after its calls. Only the gateway knows when those of send have ended.
-  retire() {
-    if (this.#isOver) return;
-    this.#socket.send(JSON.stringify({ type: "close" }));
-    this.#beginClosing();
-  }
-
-  #beginClosing() {
-    this.#isClosing = true;
-    this.#events.closing();
-  }
-
-  close() {
-    if (this.#finish()) this.#socket?.close(1000); // the gateway still runs the calls that it has got
-  }
-
-  async #headersFrame() {
-    const headers = streamHeaders(await this.#client.headers());
-    headers.delete("Content-Type");
-    return JSON.stringify({ type: "headers", headers: Object.fromEntries(headers) });
-  }
-
-  #expectFrame() {
-    if (Date.now() - this.#heardAt < POLL_MS) return; // a game gets many frames
-    this.#heardAt = Date.now();
-    clearTimeout(this.#silence);
-    this.#silence = setTimeout(() => this.#lose({ code: "unavailable", message: "the gateway has sent no heartbeat" }), SILENCE_MS);
-  }
-
-  // finish returns false if the link has ended before.
-  #finish() {
-    clearTimeout(this.#silence);
-    return !this.#isOver && (this.#isOver = true);
-  }
-
-  #lose(error, isPlanned = false) {
-    if (!this.#finish()) return;
-    this.#socket?.close(ABANDONED); // the gateway then drops the calls that still wait
-    this.#events.lost(error, isPlanned);
-  }
-}
-
-// An HttpLink does the work of a socket with HTTP requests. It keeps the order by sending one request at a time to each actor. It ends when
-// the gateway cannot be reached, and the next link tries a socket again.
-class HttpLink {
-  #client;
-  #url;
-  #events;
-  #lanes = new Map(); // by actor: the operations that wait for it, of which the first is under way
-  #stops = new Map(); // by stream or watch
-  #isOver = false;
-  #isLost = false;
-
-  constructor(client, url, events) {
-    this.#client = client;
-    this.#url = url;
-    this.#events = events;
-  }
-
-  send(op) {
-    if (op.type === "watch") return this.#stops.set(op, this.#client.watchOverHttp(op));
-    const request = new AbortController(), actor = op.method.split("/")[0] + "/" + op.key, lane = this.#lanes.get(actor) ?? [];
-    if (lane.length >= MAX_WAITING) return this.#refuse(op, op.id, { code: "resource_exhausted", message: "too many calls wait for the actor" });
-    if (op.type === "stream") this.#stops.set(op, () => request.abort());
-    lane.push([op, op.id, request.signal]);
-    if (!this.#lanes.has(actor)) this.#work(actor, lane);
-  }
-
-  cancel(op) {
-    this.#stops.get(op)?.();
-    this.#stops.delete(op);
-  }
-
-  async renew() {} // each request asks for the headers
-
-  close() {
-    this.#isOver = true;
-    for (const op of this.#stops.keys()) this.cancel(op);
-  }
-
-  async #work(actor, lane) {
-    this.#lanes.set(actor, lane);
-    for (; lane.length > 0 && !this.#isLost; lane.shift()) await this.#request(...lane[0]);
-    this.#lanes.delete(actor);
-  }
-
-  // request returns when the call has ended, or the stream is open.
-  async #request(op, id, signal) {
-    const isStream = op.type === "stream";
-    let headers;
-    try {
-      headers = streamHeaders(await this.#client.headers());
-      if (!isStream) headers.set("Content-Type", "application/json");
-      if (op.idempotencyKey !== undefined) headers.set("Idempotency-Key", op.idempotencyKey);
-      if (op.deadline) headers.set("Connect-Timeout-Ms", timeLeft(op.deadline));
-      headers.set("Cajun-Key", encodeURIComponent(op.key));
-      if (op.deadline <= Date.now()) throw { code: "deadline_exceeded", message: "the deadline passed before the call was sent" };
-    } catch (error) {
-      return this.#refuse(op, id, asFailure(error));
-    }
-    if (this.#isLost) return;
-
-    try {
-      const response = await fetch(`${this.#url}/${op.method}`, { method: "POST", headers, signal, body: isStream ? envelope(JSON.parse(op.json)) : op.json });
-      if (isStream && response.ok) return void this.#follow(op, id, response, signal);
-      if (response.ok) return this.#answer(op, { id, reply: await response.json(), last: true });
-      const outcome = response.headers.get("Cajun-Outcome") ?? "MAYBE_EXECUTED", retryAfter = Number(response.headers.get("Retry-After")) || undefined;
-      this.#answer(op, { id, error: { ...(await refusalOf(response)), outcome, retryAfter }, last: true });
-    } catch (error) {
-      if (!signal.aborted) this.#lose(error);
-    }
-  }
-
-  async #follow(op, id, response, signal) {
-    let outcome = response.headers.get("Cajun-Outcome") ?? undefined;
-    try {
-      const onEnd = (metadata) => (outcome ??= new Headers(Object.entries(metadata ?? {})).get("Cajun-Outcome") ?? undefined);
-      for await (const reply of messages(response, () => {}, onEnd)) this.#answer(op, { id, reply });
-      this.#answer(op, { id, last: true });
-    } catch (error) {
-      if (CODES.includes(error?.code)) this.#answer(op, { id, error: { ...error, outcome }, last: true });
-      else if (!signal.aborted) this.#lose(error);
-    }
-  }
-
-  #refuse(op, id, error) {
-    this.#answer(op, { id, error: { ...error, outcome: "NOT_EXECUTED" }, last: true });
-  }
-
-  #answer(op, frame) {
-    if (frame.last) this.#stops.delete(op);
-    if (!this.#isOver && (frame.id !== undefined || frame.error)) this.#events.frame({ method: op.method, key: op.key, ...frame });
-  }
-
-  #lose(error) {
-    this.#isLost = true;
-    if (this.#isOver) return;
-    this.close();
-    this.#events.lost(asFailure(error), false);
-  }
-}
-
-const backoff = (round) => Math.random() * Math.min(FIRST_RETRY_MS * 2 ** round, LONGEST_PAUSE_MS);
-const timeLeft = (deadline) => deadline && Math.max(1, Math.ceil(deadline - Date.now()));
-const asFailure = (error) => (typeof error?.code === "string" && CODES.includes(error.code) ? error : { code: "unavailable", message: String(error?.message ?? error) });
-
-// A Stream keeps one request open for its watches.
-class Stream {
-  watches = new Set();
-  failed = false;
-  #client;
-  #request; // the AbortController of the open request
-  #isAnswered = false;
-  #isChanged = false; // the open request has other watches
-  #next; // the timer for the next request
-  #silence; // the timer for a missing heartbeat
-  #failures = 0;
-  #failedAt; // when the failures in a row began
-  #seat = new Seat(() => this.#follow());
-  #isPoll = false; // the request has asked for the results of all watches, and still lacks some
-  #isResting = false; // between two polls
-
-  constructor(client) {
-    this.#client = client;
-  }
-
-  add(watch) {
-    this.watches.add(watch);
-    this.#change();
-  }
-
-  remove(watch) {
-    if (this.#drop(watch) && this.watches.size > 0) this.#change();
-  }
-
-  #drop(watch) {
-    if (!this.watches.delete(watch)) return false;
-    if (this.watches.size === 0) {
-      this.#abort();
-      clearTimeout(this.#next);
-      this.#seat.leave();
-      this.#client.forget(this);
-    }
-    return true;
-  }
-
-  // A request that has no answer yet stays open, so that frequent changes cannot keep all results away.
-  #change() {
-    this.#isChanged = true;
-    if (this.#isResting) this.#openAfter(GATHER_MS);
-    else if (!this.#request || this.#isAnswered) this.#next ??= setTimeout(() => this.#open(), GATHER_MS);
-  }
-
-  // follow begins or ends the polls after a change in another tab, or in this one. A frozen page runs no timer, so it opens no request.
-  #follow() {
-    const mustClose = this.#seat.isFrozen || !this.#isPoll;
-    if (this.#seat.mayStay() ? this.#isResting : this.#request && mustClose) this.#openAfter(GATHER_MS);
-  }
-
-  #abort() {
-    this.#request?.abort();
-    this.#request = undefined;
-    clearTimeout(this.#silence);
-  }
-
-  #openAfter(pause) {
-    this.#abort();
-    clearTimeout(this.#next);
-    this.#isResting = false;
-    this.#next = setTimeout(() => this.#open(), pause);
-  }
-
-  async #open() {
-    this.#abort();
-    const request = (this.#request = new AbortController()), client = this.#client, gateway = client.current;
-    this.#next = undefined;
-    this.#isAnswered = this.#isResting = false;
-    this.#seat.take(client.gateways[gateway]);
-    this.#isPoll = !this.#seat.mayStay();
-    let answeredAt = Infinity, hasNews = false;
-    const fail = (error) => {
-      if (request.signal.aborted) return;
-      if (Date.now() - answeredAt > HEALTHY_MS) this.#failures = 0;
-      if (client.current === gateway) client.current = (gateway + 1) % client.gateways.length;
-      const round = Math.floor(this.#failures++ / client.gateways.length);
-      this.#openAfter(Math.random() * Math.min(FIRST_PAUSE_MS * 2 ** round, LONGEST_PAUSE_MS));
-      this.#failed(error?.code && typeof error.code === "string" ? error : { code: "unavailable", message: String(error?.message ?? error) });
-    };
-    const failAfterSilence = (reason = "the gateway has sent no heartbeat") => {
-      clearTimeout(this.#silence);
-      this.#silence = setTimeout(fail, SILENCE_MS, reason);
-    };
-    try {
-      failAfterSilence("the function for the headers has not returned");
-      const headers = streamHeaders(await client.headers());
-      if (request.signal.aborted) return;
-      failAfterSilence();
-      const watches = [...this.watches].sort((a, b) => Boolean(a.tag) - Boolean(b.tag)); // the gateway begins them in this order
-      this.#isChanged = false;
-      // Only a result shows that renewed headers work, so the gateway also has to send one that has not changed.
-      // A poll needs that to know when it is complete.
-      const body = envelope({ watches: watches.map(({ method, key, json, tag, resend, renewed }) =>
-        ({ method, key, json, tag, resend: resend || renewed || this.#isPoll })) });
-      const unanswered = new Set(watches);
-      const response = await fetch(client.gateways[gateway] + "/cajun.watch.v1.WatchService/Watch", {
-        method: "POST", headers, body, signal: request.signal,
-      });
-      for await (const { updates = [] } of messages(response, () => request.signal.aborted || failAfterSilence())) {
-        if (request.signal.aborted) return;
-        if (!this.#isAnswered) {
-          answeredAt = Date.now();
-          this.#answered();
-        } else if (updates.length === 0) {
-          for (const watch of watches) watch.renewed = false; // the headers have worked until the heartbeat
-        }
-        for (const update of updates) {
-          const watch = watches[update.index ?? 0];
-          unanswered.delete(watch);
-          hasNews ||= update.tag !== watch.tag;
-          if (!request.signal.aborted) this.#deliver(watch, update);
-        }
-        if (!request.signal.aborted) this.#goOn(unanswered.size === 0, hasNews);
-      }
-      fail("the gateway has ended the stream");
-    } catch (error) {
-      fail(error);
-    }
-  }
-
-  // goOn closes the request after a message, if it may not stay open and each watch has had its result.
-  #goOn(isComplete, hasNews) {
-    this.#seat.renew();
-    if (isComplete) this.#isPoll = false;
-    if (!isComplete || this.#isChanged || this.#seat.mayStay()) return;
-    this.#failures = 0;
-    this.#openAfter(hasNews ? BUSY_POLL_MS : POLL_MS);
-    this.#isResting = true;
-  }
-
-  // A watch that has got the error asks for its result again, although that may not have changed.
-  #failed(error) {
-    if (!this.failed) this.#failedAt = Date.now();
-    this.failed = true;
-    this.#client.report(error);
-    if (!REFUSALS.includes(error.code) && Date.now() - this.#failedAt < HIDDEN_MS) return;
-    for (const watch of [...this.watches]) {
-      if (watch.resend || !this.watches.has(watch)) continue;
-      watch.resend = true;
-      guard(watch.callback, undefined, { message: "", details: [], ...error, last: false });
-    }
-  }
-
-  #answered() {
-    this.#isAnswered = true;
-    if (this.#isChanged) this.#change();
-    this.failed = false;
-    this.#client.report();
-  }
-
-  #deliver(watch, { json, error, tag, last }) {
-    if (!this.watches.has(watch)) return;
-    if (error?.code !== "unauthenticated") {
-      watch.renewed = false;
-    } else if (!watch.renewed) { // the token may have expired
-      for (const each of this.watches) each.renewed = true;
-      this.#openAfter(0);
-      return;
-    }
-    const reply = error ? undefined : JSON.parse(json);
-    if (!error) this.#failures = 0;
-    if (tag === watch.tag && !watch.resend && !last) return; // the callback has had this result before the headers were renewed
-    watch.tag = tag;
-    watch.resend = false;
-    if (last) this.#drop(watch);
-    if (last) watch.onLast?.();
-    if (error?.details?.some((detail) => detail.type === "cajun.watch.v1.LogRestarted")) error.restarted = true;
-    guard(watch.callback, reply, error && { message: "", details: [], ...error, last: Boolean(last) });
-  }
-}
-
-// A Seat tells whether a stream may stay open. The streams of all tabs tell each other their gateway and their rank, and nothing else.
-// Visible tabs rank first, and then those that were used last. Unlike Web Locks, a BroadcastChannel also works without TLS.
-class Seat {
-  isFrozen = false;
-  #onChange;
-  #id = Math.random();
-  #usedAt = Date.now();
-  #origin; // of a gateway with HTTP/1.1. Without one, the stream has no rivals.
-  #channel;
-  #rivals = new Map(); // by ID
-  #toldAt = 0;
-  #listening;
-
-  constructor(onChange) {
-    this.#onChange = onChange;
-  }
-
-  // take is called before each request.
-  take(gateway) {
-    const origin = limitedOrigin(gateway);
-    if (origin === this.#origin) return this.renew();
-    this.leave();
-    if (!(this.#origin = origin)) return;
-    try {
-      this.#channel = new BroadcastChannel("cajun.watch.v1 " + origin);
-    } catch {
-      return; // a browser may forbid it, for example in a frame without storage. The stream then stays open.
-    }
-    this.#channel.onmessage = ({ data }) => this.#hear(data);
-    const { signal } = (this.#listening = new AbortController());
-    const on = (target, type, isFrozen) => target.addEventListener(type, () => {
-      const isBack = this.isFrozen && isFrozen === false;
-      this.isFrozen = isFrozen ?? this.isFrozen;
-      if (!document.hidden) this.#usedAt = Date.now();
-      this.#tell(isBack);
-      this.#onChange();
-    }, { signal });
-    on(window, "focus");
-    on(document, "visibilitychange");
-    on(window, "pagehide", true);
-    on(document, "freeze", true);
-    on(window, "pageshow", false);
-    on(document, "resume", false);
-    this.#tell(true);
-  }
-
-  // renew shows the others that the tab has not crashed. The heartbeats of the gateway call it, because hidden tabs have slow timers.
-  renew() {
-    if (Date.now() - this.#toldAt >= POLL_MS) this.#tell();
-  }
-
-  leave() {
-    this.#channel?.postMessage({ id: this.#id });
-    this.#channel?.close();
-    this.#listening?.abort();
-    this.#rivals.clear();
-    this.#channel = this.#origin = undefined;
-    this.isFrozen = false;
-  }
-
-  mayStay() {
-    if (!this.#channel) return true;
-    let ahead = 0;
-    for (const [id, { rank, heardAt }] of this.#rivals) {
-      if (Date.now() - heardAt > SILENCE_MS) this.#rivals.delete(id);
-      else if ((rank - this.#rank() || id - this.#id) > 0) ahead++;
-    }
-    return !this.isFrozen && ahead < OPEN_STREAMS;
-  }
-
-  #rank() {
-    return this.#usedAt + (document.hidden ? 0 : 2 ** 50); // later than any time
-  }
-
-  // A message without a rank gives the seat up. With isNew, it asks the others for their ranks.
-  #tell(isNew = false) {
-    this.#toldAt = Date.now();
-    this.#channel?.postMessage({ id: this.#id, rank: this.isFrozen ? undefined : this.#rank(), isNew });
-  }
-
-  #hear({ id, rank, isNew }) {
-    if (rank === undefined) this.#rivals.delete(id);
-    else this.#rivals.set(id, { rank, heardAt: Date.now() });
-    if (isNew) this.#tell();
-    this.#onChange();
-  }
-}
-
-// limitedOrigin returns the origin of a gateway that a page reaches over HTTP/1.1. Browsers use later versions only with TLS.
-function limitedOrigin(gateway) {
-  if (!globalThis.document || !globalThis.BroadcastChannel) return;
-  try {
-    const { origin, protocol } = new URL(gateway + "/", document.baseURI);
-    const shown = performance.getEntries().findLast((entry) => entry.nextHopProtocol && entry.name.startsWith(origin + "/"));
-    if (protocol === "http:" || shown?.nextHopProtocol.startsWith("http/1")) return origin;
-  } catch {
-    // fetch reports an invalid URL
-  }
-}
-
-// guard calls a function of the page. What that throws goes to the console, and not to the other watches.
+// src/page.js
 function guard(callback, ...values) {
   const report = globalThis.reportError ?? console.error;
   try {
-    callback(...values)?.catch?.(report);
+    const result = callback(...values);
+    if (result instanceof Promise) result.catch(report);
   } catch (error) {
     report(error);
   }
 }
-
-// streamHeaders adds the type of a stream to the page's headers. Its error does not quote them, because they may contain a token.
-function streamHeaders(given) {
+async function askForHeaders(settings, signal, timeoutMs = SILENCE_MS) {
+  let given;
+  let timer;
+  let giveUp = () => {
+  };
   try {
-    const headers = new Headers(given);
-    headers.set("Content-Type", "application/connect+json");
-    return headers;
+    given = await new Promise((resolve, reject) => {
+      giveUp = () => reject(unavailable("the function for the headers has not returned"));
+      signal.throwIfAborted();
+      signal.addEventListener("abort", giveUp);
+      timer = setTimeout(giveUp, timeoutMs);
+      Promise.resolve(settings.headers()).then(resolve, reject);
+    });
+  } catch (error) {
+    throw asFailure(error);
+  } finally {
+    clearTimeout(timer);
+    signal.removeEventListener("abort", giveUp);
+  }
+  return toHeaders(given);
+}
+function toHeaders(given) {
+  try {
+    return new Headers(given);
   } catch {
     throw { code: "invalid_argument", message: "a header has a character that HTTP does not allow: encode it, for example with encodeURIComponent" };
   }
 }
 
-// envelope returns a message of a Connect stream: a byte of flags, the size, and the JSON.
-function envelope(message) {
-  const text = new TextEncoder().encode(JSON.stringify(message)), bytes = new Uint8Array(5 + text.length);
-  new DataView(bytes.buffer).setUint32(1, text.length);
-  bytes.set(text, 5);
-  return bytes;
+// src/call.js
+var LONGEST_TIMEOUT_MS = 2e9;
+var Call = class {
+  isSend;
+  deadline;
+  #target;
+  #idempotencyKey;
+  #settle;
+  /**
+   * @param {"call" | "send"} type
+   * @param {Target} target
+   * @param {CallOptions | undefined} options
+   * @param {(reply: any, error: CallError | undefined) => unknown} settle
+   */
+  constructor(type, target, options, settle) {
+    const { timeoutMs, idempotencyKey } = options ?? {};
+    const isValidTimeout = timeoutMs === void 0 || timeoutMs > 0 && timeoutMs <= LONGEST_TIMEOUT_MS;
+    if (!isValidTimeout) throw new TypeError(`timeoutMs must be from 1 to ${LONGEST_TIMEOUT_MS}`);
+    const isValidKey = idempotencyKey === void 0 || typeof idempotencyKey === "string" && isUnicode(idempotencyKey);
+    if (!isValidKey) throw new TypeError("idempotencyKey must be a string of valid Unicode");
+    this.isSend = type === "send";
+    this.deadline = timeoutMs && Date.now() + Number(timeoutMs);
+    this.#target = target;
+    this.#idempotencyKey = idempotencyKey;
+    this.#settle = settle;
+  }
+  /**
+   * @param {number} id
+   * @returns {Opening}
+   */
+  opening(id) {
+    return { ...this.#target, type: "call", id, isSend: this.isSend, deadline: this.deadline, idempotencyKey: this.#idempotencyKey };
+  }
+  /**
+   * @param {Failure} [failure]
+   * @param {unknown} [reply]
+   */
+  end(failure, reply) {
+    guard(this.#settle, reply, failure && forPage(failure, true));
+  }
+};
+function isUnicode(text) {
+  return !/\p{Surrogate}/u.test(text);
 }
 
-// refusalOf returns the error of an answer that is no stream. A proxy answers with HTML, or with JSON of its own.
-async function refusalOf(response) {
-  const body = await response.json().catch(() => undefined);
-  if (CODES.includes(body?.code)) return body;
+// src/protocol.js
+var WATCH_PATH = "/cajun.watch.v1.WatchService/Watch";
+var RENEW_QUERY = "?renew";
+var PREFIX_BYTES = 5;
+var END_FLAG = 2;
+var CODE_OF_STATUS = {
+  400: "internal",
+  401: "unauthenticated",
+  403: "permission_denied",
+  404: "unimplemented",
+  429: "unavailable",
+  502: "unavailable",
+  503: "unavailable",
+  504: "unavailable"
+};
+function openStream(url, headers, json, signal) {
+  const text = new TextEncoder().encode(json);
+  const body = new Uint8Array(PREFIX_BYTES + text.length);
+  new DataView(body.buffer).setUint32(1, text.length);
+  body.set(text, PREFIX_BYTES);
+  headers.set("Content-Type", "application/connect+json");
+  return fetch(url, { method: "POST", headers, body, signal });
+}
+async function failureOf(response) {
+  const body = await response.json().catch(() => void 0);
+  if (isFailure(body)) return withStatus(body, response.headers);
   return { code: CODE_OF_STATUS[response.status] ?? "unknown", message: `the gateway or a proxy has answered with the status ${response.status}` };
 }
-
-// messages reads the messages of a Connect stream, and throws its error. It calls onBytes whenever bytes arrive.
-async function* messages(response, onBytes, onEnd = () => {}) {
-  if (!response.ok) throw await refusalOf(response);
-  const reader = response.body.getReader();
+function withStatus(failure, headers) {
+  const outcome = (
+    /** @type {Failure["outcome"] | null} */
+    headers.get("Cajun-Outcome")
+  );
+  const retryAfter = Number(headers.get("Retry-After"));
+  return { ...failure, ...outcome && { outcome }, ...retryAfter > 0 && { retryAfter } };
+}
+async function readStream(response, onMessage, onBytes = () => {
+}) {
+  if (!response.ok || !response.body) {
+    const failure = await failureOf(response);
+    if (failure.outcome) return failure;
+    throw failure;
+  }
+  const read = byteReader(response.body, onBytes);
+  for (; ; ) {
+    const prefix = await read(PREFIX_BYTES);
+    if (prefix[0] !== 0 && prefix[0] !== END_FLAG) throw unavailable("the answer is not from a gateway");
+    const bytes = await read(new DataView(prefix.buffer).getUint32(1));
+    const message = JSON.parse(new TextDecoder().decode(bytes));
+    if (prefix[0] === END_FLAG) {
+      const trailers = new Headers(Object.entries(message.metadata ?? {}));
+      return message.error && withStatus(withStatus(message.error, trailers), response.headers);
+    }
+    onMessage(message);
+  }
+}
+function byteReader(body, onBytes) {
+  const reader = body.getReader();
   let rest = new Uint8Array(0);
-  const read = async (size) => {
+  return async (size) => {
     const bytes = new Uint8Array(size);
-    for (let filled = 0; filled < size; ) {
+    let filled = 0;
+    while (filled < size) {
       if (rest.length === 0) {
         const { value, done } = await reader.read();
-        if (done) throw "the connection has ended";
+        if (done) throw unavailable("the connection has ended");
         onBytes();
         rest = value;
       }
@@ -908,15 +217,1395 @@ async function* messages(response, onBytes, onEnd = () => {}) {
     }
     return bytes;
   };
-  for (;;) {
-    const prefix = await read(5), END = 2;
-    if (prefix[0] !== 0 && prefix[0] !== END) throw "the answer is not from a gateway";
-    const message = JSON.parse(new TextDecoder().decode(await read(new DataView(prefix.buffer).getUint32(1))));
-    if (prefix[0] === END) {
-      onEnd(message.metadata);
-      if (message.error) throw message.error;
+}
+async function probe(settings, gateway, signal) {
+  const headers = await askForHeaders(settings, signal);
+  const response = await openStream(gateway + WATCH_PATH, headers, '{"watches":[{}]}', signal);
+  const failure = await readStream(response, () => {
+  });
+  if (failure?.code === "unavailable") throw failure;
+}
+
+// src/seat.js
+var SEATS = 4;
+var TELL_MS = 1e3;
+var VISIBLE_RANK = 2 ** 50;
+var Seat = class {
+  isFrozen = false;
+  #onChange;
+  #id = Math.random();
+  #usedAt = Date.now();
+  #toldAt = 0;
+  /**
+   * The origin of a gateway with HTTP/1.1. Without one, the seat has no rivals.
+   * @type {string | undefined}
+   */
+  #origin;
+  /** @type {BroadcastChannel | undefined} */
+  #channel;
+  /** @type {Map<number, { rank: number, heardAt: number }>} */
+  #rivals = /* @__PURE__ */ new Map();
+  /** @type {AbortController | undefined} */
+  #listening;
+  /** @param {() => void} onChange */
+  constructor(onChange) {
+    this.#onChange = onChange;
+  }
+  /**
+   * Call it before each request.
+   * @param {string} gateway
+   */
+  take(gateway) {
+    const origin = limitedOrigin(gateway);
+    if (origin === this.#origin) return this.renew();
+    this.leave();
+    this.#origin = origin;
+    if (!origin) return;
+    try {
+      this.#channel = new BroadcastChannel(`cajun.watch.v1 ${origin}`);
+    } catch {
       return;
     }
-    yield message;
+    this.#channel.onmessage = ({ data }) => this.#hear(data);
+    this.#listening = new AbortController();
+    const { signal } = this.#listening;
+    window.addEventListener("focus", () => this.#follow(this.isFrozen), { signal });
+    document.addEventListener("visibilitychange", () => this.#follow(this.isFrozen), { signal });
+    document.addEventListener("freeze", () => this.#follow(true), { signal });
+    document.addEventListener("resume", () => this.#follow(false), { signal });
+    this.#tell(true);
   }
+  /** Shows the others that the tab has not crashed. The heartbeats of the gateway call it, because hidden tabs have slow timers. */
+  renew() {
+    if (Date.now() - this.#toldAt >= TELL_MS) this.#tell(false);
+  }
+  leave() {
+    this.#channel?.postMessage({ id: this.#id });
+    this.#channel?.close();
+    this.#listening?.abort();
+    this.#rivals.clear();
+    this.#channel = void 0;
+    this.#origin = void 0;
+    this.isFrozen = false;
+  }
+  mayStay() {
+    if (!this.#channel) return true;
+    const own = this.#rank();
+    let ahead = 0;
+    for (const [id, { rank, heardAt }] of this.#rivals) {
+      const isAhead = rank === own ? id > this.#id : rank > own;
+      if (Date.now() - heardAt > SILENCE_MS) this.#rivals.delete(id);
+      else if (isAhead) ahead++;
+    }
+    return !this.isFrozen && ahead < SEATS;
+  }
+  #rank() {
+    return this.#usedAt + (document.hidden ? 0 : VISIBLE_RANK);
+  }
+  /**
+   * Follows a change of this tab.
+   * @param {boolean} isFrozen
+   */
+  #follow(isFrozen) {
+    const isBack = this.isFrozen && !isFrozen;
+    this.isFrozen = isFrozen;
+    if (!document.hidden) this.#usedAt = Date.now();
+    this.#tell(isBack);
+    this.#onChange();
+  }
+  /**
+   * A message without a rank gives the seat up.
+   * @param {boolean} isNew asks the others for their ranks
+   */
+  #tell(isNew) {
+    this.#toldAt = Date.now();
+    this.#channel?.postMessage({ id: this.#id, rank: this.isFrozen ? void 0 : this.#rank(), isNew });
+  }
+  /** @param {{ id: number, rank?: number, isNew?: boolean }} message */
+  #hear({ id, rank, isNew }) {
+    if (rank === void 0) this.#rivals.delete(id);
+    else this.#rivals.set(id, { rank, heardAt: Date.now() });
+    if (isNew) this.#tell(false);
+    this.#onChange();
+  }
+};
+function limitedOrigin(gateway) {
+  if (!globalThis.document || !globalThis.BroadcastChannel) return void 0;
+  try {
+    const { origin, protocol } = new URL(`${gateway}/`, document.baseURI);
+    const entries = (
+      /** @type {PerformanceResourceTiming[]} */
+      performance.getEntries()
+    );
+    const shown = entries.findLast((entry) => entry.nextHopProtocol && entry.name.startsWith(`${origin}/`));
+    const isLimited = protocol === "http:" || shown?.nextHopProtocol.startsWith("http/1");
+    return isLimited ? origin : void 0;
+  } catch {
+    return void 0;
+  }
+}
+
+// src/watch_group.js
+var WATCHES_PER_GROUP = 256;
+var GATHER_MS = 10;
+var POLL_MS = 1e3;
+var BUSY_POLL_MS = 100;
+var WatchGroup = class {
+  #settings;
+  #gateway;
+  #events;
+  /** @type {Map<number, Opening>} */
+  #watches = /* @__PURE__ */ new Map();
+  #seat = new Seat(() => this.#followSeat());
+  /** @type {AbortController | undefined} */
+  #request;
+  #isAnswered = false;
+  /** The open request has other watches than the group. */
+  #isChanged = false;
+  /** The request has asked for the results of all watches, and still lacks some. */
+  #isPoll = false;
+  /** The group is between two polls. */
+  #isResting = false;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #nextRequest;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #silence;
+  /**
+   * @param {Settings} settings
+   * @param {string} gateway
+   * @param {GroupEvents} events
+   */
+  constructor(settings, gateway, events) {
+    this.#settings = settings;
+    this.#gateway = gateway;
+    this.#events = events;
+  }
+  hasRoom() {
+    return this.#watches.size < WATCHES_PER_GROUP;
+  }
+  /** @param {Opening} opening */
+  add(opening) {
+    this.#watches.set(opening.id, { ...opening });
+    this.#change();
+  }
+  /** @param {number} id */
+  remove(id) {
+    if (this.#drop(id) && this.#watches.size > 0) this.#change();
+  }
+  /**
+   * Closes the group, and hands its watches back with a failure that may pass.
+   * @param {Failure} error
+   */
+  reject(error) {
+    const ids = [...this.#watches.keys()];
+    const jitter = Math.random();
+    this.close();
+    for (const id of ids) this.#events.frame({ id, error, last: true, isForeign: true, jitter });
+  }
+  close() {
+    this.#watches.clear();
+    this.#abort();
+    clearTimeout(this.#nextRequest);
+    this.#seat.leave();
+    this.#events.closed();
+  }
+  /** @param {number} id */
+  #drop(id) {
+    if (!this.#watches.delete(id)) return false;
+    if (this.#watches.size === 0) this.close();
+    return true;
+  }
+  /** A request that has no answer yet stays open, so that frequent changes cannot keep all results away. */
+  #change() {
+    this.#isChanged = true;
+    if (this.#isResting) this.#openAfter(GATHER_MS);
+    else if (!this.#request || this.#isAnswered) this.#nextRequest ??= setTimeout(() => this.#open(), GATHER_MS);
+  }
+  /** Begins or ends the polls after a change in any tab. A frozen page runs no timer, so it opens no request. */
+  #followSeat() {
+    const mustClose = this.#request !== void 0 && (this.#seat.isFrozen || !this.#isPoll);
+    const mustChange = this.#seat.mayStay() ? this.#isResting : mustClose;
+    if (mustChange) this.#openAfter(GATHER_MS);
+  }
+  #abort() {
+    this.#request?.abort();
+    this.#request = void 0;
+    clearTimeout(this.#silence);
+  }
+  /** @param {number} pauseMs */
+  #openAfter(pauseMs) {
+    this.#abort();
+    this.#isResting = false;
+    clearTimeout(this.#nextRequest);
+    this.#nextRequest = setTimeout(() => this.#open(), pauseMs);
+  }
+  async #open() {
+    this.#abort();
+    this.#request = new AbortController();
+    this.#nextRequest = void 0;
+    this.#isAnswered = false;
+    this.#isResting = false;
+    this.#seat.take(this.#gateway);
+    this.#isPoll = !this.#seat.mayStay();
+    const { signal } = this.#request;
+    const failure = await this.#serve(signal).catch(asFailure);
+    if (signal.aborted) return;
+    if (!failure && this.#isChanged) this.#openAfter(GATHER_MS);
+    else this.#events.failed(failure ?? unavailable("the gateway has ended the stream"));
+  }
+  /**
+   * Makes one request, and returns the gateway's error.
+   * @param {AbortSignal} signal
+   */
+  async #serve(signal) {
+    const headers = await askForHeaders(this.#settings, signal);
+    signal.throwIfAborted();
+    const watches = [...this.#watches.values()].sort((a, b) => Number(Boolean(a.tag)) - Number(Boolean(b.tag)));
+    const asked = watches.map(({ method, key, json, tag, resend }) => ({ method, key, json, tag, resend: resend || this.#isPoll }));
+    this.#isChanged = false;
+    this.#expectBytes(signal);
+    const response = await openStream(this.#gateway + WATCH_PATH, headers, JSON.stringify({ watches: asked }), signal);
+    const unanswered = new Set(watches);
+    let hasNews = false;
+    const onMessage = ({ updates = [] }) => {
+      if (!signal.aborted) this.#noteAnswer();
+      for (const update of updates) {
+        const watch = watches[update.index ?? 0];
+        unanswered.delete(watch);
+        hasNews ||= update.tag !== watch.tag;
+        if (!signal.aborted) this.#deliver(watch, update);
+      }
+      if (!signal.aborted) this.#restIfComplete(unanswered.size === 0, hasNews);
+    };
+    return readStream(response, onMessage, () => this.#expectBytes(signal));
+  }
+  /** @param {AbortSignal} signal */
+  #expectBytes(signal) {
+    if (signal.aborted) return;
+    clearTimeout(this.#silence);
+    this.#silence = setTimeout(() => this.#events.failed(unavailable("the gateway has sent no heartbeat")), SILENCE_MS);
+  }
+  #noteAnswer() {
+    if (this.#isAnswered) return;
+    this.#isAnswered = true;
+    if (this.#isChanged) this.#change();
+    this.#events.answered();
+  }
+  /**
+   * Closes the request if it may not stay open, and each watch has had its result.
+   * @param {boolean} isComplete
+   * @param {boolean} hasNews
+   */
+  #restIfComplete(isComplete, hasNews) {
+    this.#seat.renew();
+    if (isComplete) this.#isPoll = false;
+    if (!isComplete || this.#isChanged || this.#seat.mayStay()) return;
+    this.#openAfter(hasNews ? BUSY_POLL_MS : POLL_MS);
+    this.#isResting = true;
+  }
+  /**
+   * @param {Opening} watch
+   * @param {Update} update
+   */
+  #deliver(watch, { json, error, tag, last }) {
+    if (!this.#watches.has(watch.id)) return;
+    if (last && isExpiry(error) && !watch.isRenewal) return this.#expire(error);
+    const reply = error ? void 0 : JSON.parse(json ?? "{}");
+    Object.assign(watch, { tag, resend: false, isRenewal: false });
+    if (last) this.#drop(watch.id);
+    this.#events.frame({ id: watch.id, reply, error, tag, last });
+  }
+  /**
+   * The watches of a request share its headers, so they renew them together.
+   * @param {Failure | undefined} error
+   */
+  #expire(error) {
+    const expired = [...this.#watches.values()].filter((watch) => !watch.isRenewal);
+    this.#openAfter(GATHER_MS);
+    for (const { id } of expired) this.#drop(id);
+    for (const { id } of expired) this.#events.frame({ id, error, last: true });
+  }
+};
+
+// src/http_link.js
+var HttpLink = class {
+  answersSends = true;
+  #settings;
+  #gateway;
+  #events;
+  #life = new AbortController();
+  /** @type {Map<number, Task>} */
+  #tasks = /* @__PURE__ */ new Map();
+  /**
+   * The tasks that wait for each actor. The first one is under way.
+   * @type {Map<string, Task[]>}
+   */
+  #lanes = /* @__PURE__ */ new Map();
+  /** @type {Set<WatchGroup>} */
+  #groups = /* @__PURE__ */ new Set();
+  /** @type {AbortController | undefined} */
+  #checking;
+  #answeredAt = Infinity;
+  #hasDelivered = false;
+  /**
+   * @param {Settings} settings
+   * @param {string} gateway
+   * @param {HttpEvents} events
+   */
+  constructor(settings, gateway, events) {
+    this.#settings = settings;
+    this.#gateway = gateway;
+    this.#events = events;
+  }
+  isHealthy() {
+    return this.#hasDelivered || Date.now() - this.#answeredAt >= HEALTHY_MS;
+  }
+  hasCalls() {
+    return [...this.#tasks.values()].some(({ opening }) => opening.type === "call");
+  }
+  /** @param {Opening} opening */
+  send(opening) {
+    if (opening.type === "watch") return this.#groupWithRoom().add(opening);
+    const task = { opening, life: new AbortController(), isSent: false };
+    const actor = `${opening.method.split("/")[0]}/${opening.key}`;
+    const lane = this.#lanes.get(actor) ?? [];
+    this.#tasks.set(opening.id, task);
+    if (lane.length >= MAX_WAITING) {
+      queueMicrotask(() => this.#fail(task, { code: "resource_exhausted", message: "too many calls wait for the actor" }));
+      return;
+    }
+    lane.push(task);
+    if (lane.length === 1) this.#work(actor, lane);
+  }
+  /** @param {number} id */
+  cancel(id) {
+    this.#tasks.get(id)?.life.abort();
+    this.#tasks.delete(id);
+    for (const group of this.#groups) group.remove(id);
+  }
+  close() {
+    this.#life.abort();
+    this.#checking?.abort();
+    for (const group of this.#groups) group.close();
+    const remains = /* @__PURE__ */ new Map();
+    for (const [id, { opening, isSent }] of this.#tasks) {
+      const isRunningCall = opening.type === "call" && isSent;
+      remains.set(id, isRunningCall ? "running" : "unsent");
+      if (!isRunningCall) this.cancel(id);
+    }
+    return remains;
+  }
+  #groupWithRoom() {
+    const known = [...this.#groups].find((group2) => group2.hasRoom());
+    if (known) return known;
+    const group = new WatchGroup(this.#settings, this.#gateway, {
+      answered: () => {
+        this.#answeredAt = Math.min(this.#answeredAt, Date.now());
+        this.#events.answered();
+      },
+      frame: (frame) => this.#deliver(frame),
+      failed: (failure) => this.#groupFailed(group, failure),
+      closed: () => this.#groups.delete(group)
+    });
+    this.#groups.add(group);
+    return group;
+  }
+  /**
+   * @param {WatchGroup} group
+   * @param {Failure} failure
+   */
+  #groupFailed(group, failure) {
+    const hasOthers = this.#groups.size > 1 || this.#tasks.size > 0;
+    if (failure.code === "resource_exhausted" && hasOthers) group.reject(failure);
+    else this.#events.ended(failure);
+  }
+  /**
+   * @param {string} actor
+   * @param {Task[]} lane
+   */
+  async #work(actor, lane) {
+    this.#lanes.set(actor, lane);
+    while (lane.length > 0) {
+      await this.#begin(lane[0]);
+      lane.shift();
+    }
+    this.#lanes.delete(actor);
+  }
+  /**
+   * Returns when the call has ended, or the stream is open.
+   * @param {Task} task
+   */
+  async #begin(task) {
+    const { opening, life: { signal } } = task;
+    const url = `${this.#gateway}/${opening.method}`;
+    try {
+      const headers = await this.#headersFor(opening, signal);
+      signal.throwIfAborted();
+      task.isSent = true;
+      if (opening.type === "stream") {
+        const response2 = await openStream(url + RENEW_QUERY, headers, opening.json, signal);
+        this.#follow(task, response2);
+        return;
+      }
+      headers.set("Content-Type", "application/json");
+      const response = await fetch(url, { method: "POST", headers, body: opening.json, signal });
+      if (response.ok) return this.#finish(task, { reply: await response.json() });
+      const error = await failureOf(response);
+      if (error.outcome) this.#finish(task, { error });
+      else this.#fail(task, error);
+    } catch (error) {
+      this.#fail(task, asFailure(error));
+    }
+  }
+  /**
+   * @param {Opening} opening
+   * @param {AbortSignal} signal
+   */
+  async #headersFor({ key, idempotencyKey, deadline }, signal) {
+    const given = await askForHeaders(this.#settings, signal);
+    if (deadline && deadline <= Date.now()) throw { code: "deadline_exceeded", message: "the deadline passed before the call was sent" };
+    return toHeaders({
+      ...Object.fromEntries(given),
+      "cajun-key": encodeURIComponent(key),
+      ...idempotencyKey !== void 0 && { "idempotency-key": idempotencyKey },
+      ...deadline && { "connect-timeout-ms": String(timeLeft(deadline)) }
+    });
+  }
+  /**
+   * @param {Task} task
+   * @param {Response} response
+   */
+  async #follow(task, response) {
+    const { id } = task.opening;
+    try {
+      const error = await readStream(response, (reply) => {
+        if (this.#tasks.has(id)) this.#deliver({ id, reply });
+      });
+      this.#finish(task, { error });
+    } catch (error) {
+      this.#fail(task, asFailure(error));
+    }
+  }
+  /**
+   * Ends a task that has no answer of the gateway.
+   * @param {Task} task
+   * @param {Failure} failure
+   */
+  #fail(task, failure) {
+    if (!this.#tasks.has(task.opening.id)) return;
+    if (task.isSent) this.#check();
+    this.#finish(task, { error: { ...failure, outcome: task.isSent ? "MAYBE_EXECUTED" : "NOT_EXECUTED" }, isForeign: true });
+  }
+  /**
+   * @param {Task} task
+   * @param {Frame} frame
+   */
+  #finish({ opening: { id }, life }, frame) {
+    if (!this.#tasks.delete(id)) return;
+    life.abort();
+    this.#deliver({ ...frame, id, last: true });
+    if (!this.#life.signal.aborted && !this.hasCalls()) this.#events.quiet();
+  }
+  /** @param {Frame} frame */
+  #deliver(frame) {
+    this.#hasDelivered ||= frame.reply !== void 0;
+    this.#events.frame(frame);
+  }
+  /** Ends the link unless the gateway can be reached. One failed request does not tell: a proxy also rejects large and slow ones. */
+  async #check() {
+    if (this.#checking || this.#life.signal.aborted) return;
+    const checking = new AbortController();
+    const timer = setTimeout(() => checking.abort(), SILENCE_MS);
+    this.#checking = checking;
+    try {
+      await probe(this.#settings, this.#gateway, checking.signal);
+    } catch (error) {
+      if (!this.#life.signal.aborted) this.#events.ended(asFailure(error));
+    } finally {
+      clearTimeout(timer);
+      this.#checking = void 0;
+    }
+  }
+};
+
+// src/socket_link.js
+var RENEW_MS = 1e4;
+var ANSWER_PAUSE_MS = 1e3;
+var ANSWER_ATTEMPTS = 30;
+var HEARING_MS = 1e3;
+var NORMAL_CLOSE = 1e3;
+var ABANDONED = 4999;
+var CODE_OF_CLOSE = { 1008: "invalid_argument", 1009: "resource_exhausted", 1013: "resource_exhausted", 4e3: "internal", 4002: "resource_exhausted" };
+var SocketLink = class {
+  answersSends = false;
+  #settings;
+  #events;
+  #life = new AbortController();
+  /** @type {WebSocket | undefined} */
+  #socket;
+  #readyAt = Infinity;
+  #heardAt = -Infinity;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #silence;
+  /** The last headers frame, when it last differed from the one before, and when the page was last asked. */
+  #headers = "";
+  #changedAt = -Infinity;
+  #askedAt = Date.now();
+  /** @type {Promise<boolean> | undefined} */
+  #renewal;
+  /** The gateway holds an event until it gets a headers frame, even an equal one. */
+  #owesHeaders = false;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  #nextAnswer;
+  /**
+   * @param {Settings} settings
+   * @param {string} gateway
+   * @param {number} patienceMs how long the handshake and the first answer may take
+   * @param {SocketEvents} events
+   */
+  constructor(settings, gateway, patienceMs, events) {
+    this.#settings = settings;
+    this.#events = events;
+    this.#open(gateway, patienceMs).catch((error) => this.#lose(asFailure(error)));
+  }
+  isHealthy() {
+    return Date.now() - this.#readyAt >= HEALTHY_MS;
+  }
+  /** @param {Opening} opening */
+  send({ type, id, method, key, json, isSend, deadline, idempotencyKey, tag, resend }) {
+    const fields = type === "watch" ? { tag, resend } : { timeoutMs: deadline && timeLeft(deadline), idempotencyKey };
+    const head = JSON.stringify({ type, id: isSend ? void 0 : id, method, key, ...fields });
+    this.#write(`${head.slice(0, -1)},"request":${json}}`);
+  }
+  /** @param {number} id */
+  cancel(id) {
+    this.#write(JSON.stringify({ type: "cancel", id }));
+  }
+  /** Asks the gateway to close the socket after its calls. Only the gateway knows when those of send have ended. */
+  retire() {
+    this.#write(JSON.stringify({ type: "close" }));
+  }
+  /** @returns {Remains} */
+  close() {
+    this.#end(NORMAL_CLOSE);
+    return /* @__PURE__ */ new Map();
+  }
+  /**
+   * Sends the page's headers if they have changed. It returns false if the page has none to give: the old ones then stay.
+   * @returns {Promise<boolean>}
+   */
+  renew() {
+    this.#renewal ??= this.#sendHeaders().finally(() => {
+      this.#renewal = void 0;
+    });
+    return this.#renewal;
+  }
+  /** @param {number} time */
+  hasNewHeadersSince(time) {
+    return this.#changedAt >= time;
+  }
+  /**
+   * @param {string} gateway
+   * @param {number} patienceMs
+   */
+  async #open(gateway, patienceMs) {
+    this.#headers = await this.#headersFrame(SILENCE_MS);
+    if (this.#life.signal.aborted) return;
+    const url = new URL(`${gateway}/cajun/socket${RENEW_QUERY}`, globalThis.location?.href);
+    const socket = new WebSocket(url.href.replace(/^http/, "ws"));
+    this.#socket = socket;
+    this.#expectFrame(patienceMs, "the gateway has not answered on the WebSocket");
+    socket.onerror = () => this.#lose(unavailable("the handshake of the WebSocket has failed"));
+    socket.onopen = () => {
+      socket.onerror = () => {
+      };
+      this.#write(this.#headers);
+    };
+    socket.onclose = ({ code, reason }) => {
+      this.#lose({ code: CODE_OF_CLOSE[code] ?? "unavailable", message: reason || "the connection has ended" });
+    };
+    socket.onmessage = ({ data }) => this.#receive(data);
+  }
+  /** @param {string} data */
+  #receive(data) {
+    if (this.#life.signal.aborted) return;
+    const frame = parseFrame(data);
+    if (!frame) return this.#lose(unavailable("a frame is not from a gateway"));
+    if (this.#readyAt === Infinity) {
+      if (frame.closing) return this.#lose(unavailable("the gateway is closing"));
+      this.#readyAt = Date.now();
+      this.#hear();
+      return this.#events.ready();
+    }
+    this.#hear();
+    if (frame.renew) this.#answerRenew(ANSWER_ATTEMPTS);
+    else if (Date.now() - this.#askedAt >= RENEW_MS) this.renew();
+    if (frame.closing) this.#events.closing();
+    else if (frame.id !== void 0 || frame.error) this.#events.frame(frame);
+  }
+  /** @param {number} attempts */
+  async #answerRenew(attempts) {
+    this.#owesHeaders = true;
+    await this.renew();
+    clearTimeout(this.#nextAnswer);
+    const mustRepeat = this.#owesHeaders && attempts > 1 && !this.#life.signal.aborted;
+    if (!mustRepeat) return;
+    this.#nextAnswer = setTimeout(() => {
+      if (this.#owesHeaders) this.#answerRenew(attempts - 1);
+    }, ANSWER_PAUSE_MS);
+  }
+  async #sendHeaders() {
+    this.#askedAt = Date.now();
+    let frame;
+    try {
+      frame = await this.#headersFrame(RENEW_MS);
+    } catch (error) {
+      if (!this.#life.signal.aborted) guard(this.#settings.onError, forPage(asFailure(error), false));
+      return false;
+    }
+    const isNew = frame !== this.#headers;
+    if (isNew) this.#changedAt = Date.now();
+    if (isNew || this.#owesHeaders) this.#write(frame);
+    this.#headers = frame;
+    this.#owesHeaders = false;
+    return true;
+  }
+  /** @param {number} timeoutMs */
+  async #headersFrame(timeoutMs) {
+    const headers = await askForHeaders(this.#settings, this.#life.signal, timeoutMs);
+    headers.delete("Content-Type");
+    return JSON.stringify({ type: "headers", headers: Object.fromEntries(headers) });
+  }
+  /** @param {string} text */
+  #write(text) {
+    if (!this.#life.signal.aborted) this.#socket?.send(text);
+  }
+  #hear() {
+    if (Date.now() - this.#heardAt < HEARING_MS) return;
+    this.#heardAt = Date.now();
+    this.#expectFrame(SILENCE_MS, "the gateway has sent no heartbeat");
+  }
+  /**
+   * @param {number} timeoutMs
+   * @param {string} otherwise
+   */
+  #expectFrame(timeoutMs, otherwise) {
+    clearTimeout(this.#silence);
+    this.#silence = setTimeout(() => this.#lose(unavailable(otherwise)), timeoutMs);
+  }
+  /** @param {Failure} failure */
+  #lose(failure) {
+    if (this.#life.signal.aborted) return;
+    this.#end(ABANDONED);
+    this.#events.ended(failure);
+  }
+  /** @param {number} code */
+  #end(code) {
+    if (this.#life.signal.aborted) return;
+    this.#life.abort();
+    clearTimeout(this.#silence);
+    clearTimeout(this.#nextAnswer);
+    this.#socket?.close(code);
+  }
+};
+function parseFrame(data) {
+  try {
+    const frame = JSON.parse(data);
+    return frame instanceof Object ? frame : void 0;
+  } catch {
+    return void 0;
+  }
+}
+
+// src/states.js
+var LEAVE = { hide: "hidden", close: "closed" };
+var STAY_ON_HTTP = { socketFailed: "http", socketLost: "http", closing: "http", httpLost: "waiting", ...LEAVE };
+var STATES = {
+  // The page needs no link.
+  idle: { holds: [], on: { needSocket: "opening", needHttp: "plain", ...LEAVE } },
+  // A socket waits for the gateway's first frame.
+  opening: { holds: ["socket"], on: { ready: "socket", socketFailed: "probing", ...LEAVE } },
+  // An ordinary request finds out whether only the socket has failed. The gateway may just have come back, so that has to happen twice.
+  probing: { holds: [], on: { reachable: "opening", blocked: "http", unreachable: "waiting", timeout: "waiting", ...LEAVE } },
+  socket: { holds: ["socket"], uses: "socket", on: { closing: "closing", socketFailed: "probing", socketLost: "waiting", ...LEAVE } },
+  // A planned close. New calls wait for the next link, so that they overtake none.
+  closing: { holds: ["socket"], on: { socketFailed: "waiting", socketLost: "waiting", ...LEAVE } },
+  // The fallback, until it is time to try a socket again.
+  http: { holds: ["http"], uses: "http", on: { timeout: "trying", httpLost: "waiting", ...LEAVE } },
+  trying: { holds: ["http", "socket"], uses: "http", on: { ready: "proving", ...STAY_ON_HTTP } },
+  // The new socket has to last for a while, because each change of the link interrupts the streams.
+  proving: { holds: ["http", "socket"], uses: "http", on: { timeout: "switching", ...STAY_ON_HTTP } },
+  // New calls wait a moment for those over HTTP, so that they overtake none.
+  switching: { holds: ["http", "socket"], on: { quiet: "socket", timeout: "socket", ...STAY_ON_HTTP } },
+  // The page has not asked for a socket.
+  plain: { holds: ["http"], uses: "http", on: { httpLost: "waiting", ...LEAVE } },
+  // The pause before the next attempt, which goes to the next gateway.
+  waiting: { holds: [], on: { timeout: "idle", ...LEAVE } },
+  // A browser can keep a page that the user has left in its back/forward cache. With an open link, its streams would not end.
+  hidden: { holds: [], on: { show: "idle", close: "closed" } },
+  closed: { holds: [], on: {} }
+};
+
+// src/connection.js
+var FIRST_PLAIN_PAUSE_MS = 1e3;
+var STRIKES = 2;
+var OPENING_MS = 4e3;
+var FIRST_TRIAL_MS = 2e3;
+var LONGEST_TRIAL_MS = 3e4;
+var SWITCHING_MS = 1e3;
+var NO_SOCKET = "cajun: no WebSocket could be opened, so calls use HTTP for now, and their order is not guaranteed. The gateway needs gateway.WithSocket(), a proxy must pass WebSockets on, and a page from another origin must have no cookies for the gateway. The reason: ";
+var Connection = class {
+  #settings;
+  #owner;
+  /** @type {StateName} */
+  #state = "idle";
+  /**
+   * The first event is being handled. The page's callbacks can cause further ones.
+   * @type {{ event: EventName, reason?: Failure }[]}
+   */
+  #events = [];
+  /** Ends with the state, and with it the state's timer and probe. */
+  #stay = new AbortController();
+  #listening = new AbortController();
+  /** @type {SocketLink | undefined} */
+  #socket;
+  /** @type {HttpLink | undefined} */
+  #http;
+  /** The index of the gateway for the next link. */
+  #gateway = 0;
+  /** These count since the last healthy link: pauses, sockets that only HTTP got past, and trials. Only a socket resets the last two. */
+  #pauses = 0;
+  #strikes = 0;
+  #trials = 0;
+  #socketFailure = "";
+  #hasWarned = false;
+  /** When a socket was last replaced for its cookies, and when the last planned close has ended. */
+  #retiredAt = -Infinity;
+  #plannedCloseAt = -Infinity;
+  /**
+   * @param {Settings} settings
+   * @param {Owner} owner
+   */
+  constructor(settings, owner) {
+    this.#settings = settings;
+    this.#owner = owner;
+    const { signal } = this.#listening;
+    globalThis.addEventListener?.("pagehide", () => this.#dispatch("hide", unavailable("the user has left the page")), { signal });
+    globalThis.addEventListener?.("pageshow", () => this.#dispatch("show"), { signal });
+  }
+  /**
+   * The link for new calls, streams and watches.
+   * @returns {Link | undefined}
+   */
+  get link() {
+    const { uses } = STATES[this.#state];
+    return uses && { socket: this.#socket, http: this.#http }[uses];
+  }
+  /** The milliseconds since a planned close, which is 0 during one. */
+  get sincePlannedClose() {
+    return this.#state === "closing" ? 0 : Date.now() - this.#plannedCloseAt;
+  }
+  /** Asks for a link. It does not shorten a pause. */
+  need() {
+    this.#dispatch(this.#settings.wantsSocket ? "needSocket" : "needHttp");
+  }
+  /** @param {Failure} reason */
+  close(reason) {
+    this.#dispatch("close", reason);
+  }
+  /**
+   * Gets better credentials for the frames that follow.
+   * @param {number} sentAt when the rejected frame was sent
+   * @param {boolean} needsConnection new headers have not helped
+   * @returns {Promise<Renewal>}
+   */
+  async renew(sentAt, needsConnection) {
+    const socket = this.#socket;
+    if (!socket || socket !== this.link) return "connection";
+    const hasHeaders = await socket.renew();
+    if (socket !== this.link) return "connection";
+    if (!hasHeaders) return "nothing";
+    if (socket.hasNewHeadersSince(sentAt) && !needsConnection) return "headers";
+    if (Date.now() - this.#retiredAt >= RENEW_MS) {
+      this.#retiredAt = Date.now();
+      socket.retire();
+      this.#dispatch("closing");
+    }
+    return "connection";
+  }
+  /**
+   * @param {EventName} event
+   * @param {Failure} [reason]
+   */
+  #dispatch(event, reason) {
+    this.#events.push({ event, reason });
+    if (this.#events.length > 1) return;
+    while (this.#events.length > 0) {
+      this.#transit(this.#events[0]);
+      this.#events.shift();
+    }
+  }
+  /** @param {{ event: EventName, reason?: Failure }} cause */
+  #transit({ event, reason = unavailable("the script has moved to a WebSocket") }) {
+    const from = this.#state;
+    const to = STATES[from].on[event];
+    if (!to) return;
+    this.#stay.abort();
+    this.#stay = new AbortController();
+    this.#state = to;
+    if (from === "closing") this.#plannedCloseAt = Date.now();
+    if (event === "socketFailed") this.#socketFailure = reason.message ?? "";
+    const ended = this.#releaseLinks();
+    this.#enter(to);
+    for (const { link, remains } of ended) {
+      const wasTrial = link instanceof SocketLink && STATES[from].holds.includes("http");
+      if (!wasTrial) this.#owner.linkEnded(link, remains, reason);
+    }
+    const isOutage = to === "waiting" ? from !== "closing" : from === "socket" && to === "probing";
+    const isRecovery = to === "socket" || event === "blocked";
+    if (isOutage) this.#owner.offline(reason);
+    if (this.link) this.#owner.linkReady();
+    if (isRecovery) this.#owner.online();
+    if (to === "idle" && this.#owner.needsLink()) this.need();
+    if (to === "closed") this.#owner.closed();
+  }
+  /** Closes the links that the state does not hold. */
+  #releaseLinks() {
+    const { holds } = STATES[this.#state];
+    const links = [];
+    if (this.#socket && !holds.includes("socket")) {
+      if (this.#socket.isHealthy()) {
+        this.#strikes = 0;
+        this.#trials = 0;
+      }
+      links.push(this.#socket);
+      this.#socket = void 0;
+    }
+    if (this.#http && !holds.includes("http")) {
+      links.push(this.#http);
+      this.#http = void 0;
+    }
+    if (links.some((link) => link.isHealthy())) this.#pauses = 0;
+    return links.map((link) => ({ link, remains: link.close() }));
+  }
+  /** @param {StateName} state */
+  #enter(state) {
+    switch (state) {
+      case "opening":
+        return this.#openSocket(OPENING_MS);
+      case "probing":
+        this.#probe(this.#stay.signal);
+        return this.#timeOut(SILENCE_MS, unavailable("the gateway has not answered"));
+      case "http":
+        this.#warnOnce();
+        this.#openHttp();
+        return this.#timeOut(this.#nextTrial());
+      case "trying":
+        this.#gateway++;
+        return this.#openSocket(SILENCE_MS);
+      case "proving":
+        return this.#timeOut(HEALTHY_MS);
+      case "switching":
+        return this.#timeOut(this.#http?.hasCalls() ? SWITCHING_MS : 0);
+      case "plain":
+        return this.#openHttp();
+      case "waiting":
+        this.#gateway++;
+        return this.#timeOut(this.#nextPause());
+      case "closed":
+        return this.#listening.abort();
+    }
+  }
+  #url() {
+    const { gateways } = this.#settings;
+    return gateways[this.#gateway % gateways.length];
+  }
+  /** @param {number} patienceMs */
+  #openSocket(patienceMs) {
+    const socket = new SocketLink(this.#settings, this.#url(), patienceMs, {
+      ready: () => this.#dispatch("ready"),
+      frame: (frame) => this.#owner.frame(frame),
+      closing: () => this.#dispatch("closing"),
+      ended: (reason) => this.#dispatch(socket.isHealthy() ? "socketLost" : "socketFailed", reason)
+    });
+    this.#socket = socket;
+  }
+  #openHttp() {
+    this.#http ??= new HttpLink(this.#settings, this.#url(), {
+      answered: () => this.#owner.online(),
+      frame: (frame) => this.#owner.frame(frame),
+      quiet: () => this.#dispatch("quiet"),
+      ended: (reason) => this.#dispatch("httpLost", reason)
+    });
+  }
+  /** @param {AbortSignal} signal */
+  async #probe(signal) {
+    const failure = await probe(this.#settings, this.#url(), signal).catch(asFailure);
+    if (signal.aborted) return;
+    this.#strikes = failure ? 0 : this.#strikes + 1;
+    if (failure) this.#dispatch("unreachable", failure);
+    else this.#dispatch(this.#strikes < STRIKES ? "reachable" : "blocked");
+  }
+  /**
+   * Ends the state after a time.
+   * @param {number} ms
+   * @param {Failure} [reason]
+   */
+  #timeOut(ms, reason) {
+    const timer = setTimeout(() => this.#dispatch("timeout", reason), ms);
+    this.#stay.signal.addEventListener("abort", () => clearTimeout(timer));
+  }
+  /** The pauses grow after each round through all gateways. */
+  #nextPause() {
+    const { gateways, wantsSocket } = this.#settings;
+    const round = Math.floor(this.#pauses / gateways.length);
+    this.#pauses++;
+    return backoff(wantsSocket ? FIRST_PAUSE_MS : FIRST_PLAIN_PAUSE_MS, round);
+  }
+  #nextTrial() {
+    const longest = Math.min(FIRST_TRIAL_MS * 2 ** this.#trials, LONGEST_TRIAL_MS);
+    this.#trials++;
+    return longest * (1 + Math.random()) / 2;
+  }
+  #warnOnce() {
+    if (!this.#hasWarned) console.warn(NO_SOCKET + this.#socketFailure);
+    this.#hasWarned = true;
+  }
+};
+
+// src/subscription.js
+var LAST_ROUND_WITH_EVENTS = 4;
+var Subscription = class {
+  /** @type {Renewal} */
+  renewal = "nothing";
+  #type;
+  #target;
+  #callback;
+  #onEnd;
+  /** The tag changes only together with a call of the callback, so no page of a log is lost or repeated. */
+  #tag = "";
+  /** The callback has been told of a failure that lasts. */
+  #isWarned = false;
+  /**
+   * Why a stream had to be opened again.
+   * @type {Failure | undefined}
+   */
+  #interruption;
+  #openedAt = -Infinity;
+  /** The last rejection of credentials has ended an open stream. */
+  #wasOpen = false;
+  /** The present opening has had a result. */
+  #hasResult = false;
+  #failures = 0;
+  /** When the failures since the last result began. */
+  #failedAt = Infinity;
+  /**
+   * @param {"stream" | "watch"} type
+   * @param {Target} target
+   * @param {Callback} callback
+   */
+  constructor(type, target, callback, onEnd = () => {
+  }) {
+    this.#type = type;
+    this.#target = target;
+    this.#callback = callback;
+    this.#onEnd = onEnd;
+  }
+  /**
+   * @param {number} id
+   * @returns {Opening}
+   */
+  opening(id) {
+    const isRenewal = this.renewal !== "nothing";
+    return { ...this.#target, type: this.#type, id, tag: this.#tag, resend: this.#isWarned || isRenewal, isRenewal };
+  }
+  /** Follows the sending of an opening. A call that the callback makes now reaches the actor after it, so it sees all that was missed. */
+  opened() {
+    this.#openedAt = Date.now();
+    this.#hasResult = false;
+    if (!this.#interruption) return;
+    this.#isWarned = false;
+    guard(this.#callback, void 0, { ...forPage(this.#interruption, false), missed: true });
+  }
+  /**
+   * Takes a result or an event.
+   * @param {Frame} frame
+   */
+  deliver({ reply, error, tag }) {
+    const isKnown = tag !== void 0 && tag === this.#tag && !this.#isWarned;
+    this.#tag = tag ?? this.#tag;
+    this.#isWarned = false;
+    this.#hasResult = true;
+    this.#failedAt = Infinity;
+    this.renewal = "nothing";
+    if (isKnown) return;
+    const restarted = error?.details?.some(({ type }) => type === "cajun.watch.v1.LogRestarted");
+    guard(this.#callback, reply, error && { ...forPage(error, false), ...restarted && { restarted } });
+  }
+  /**
+   * Takes the last frame of an opening, and returns what has to follow. Only the gateway's own answer can end a subscription.
+   * @param {Frame} frame
+   * @returns {"end" | "renew" | "pause"}
+   */
+  judge({ error, tag, isForeign }) {
+    if (!error) return "end";
+    if (isForeign || !isExpiry(error)) {
+      this.interrupt(error);
+      const isVerdictOnWatch = tag !== void 0;
+      return isForeign || mayPass(error) && !isVerdictOnWatch ? "pause" : "end";
+    }
+    this.#wasOpen = this.#type === "stream" && error.outcome !== "NOT_EXECUTED";
+    if (this.#wasOpen) this.interrupt(error);
+    return this.renewal === "connection" ? "end" : "renew";
+  }
+  /**
+   * Notes that an opening has ended without a rejection of its credentials. Those of the next one get their own renewal.
+   * @param {Failure} reason
+   */
+  interrupt(reason) {
+    this.renewal = "nothing";
+    if (this.#type === "stream") this.#interruption = reason;
+  }
+  /**
+   * Returns the milliseconds until the next opening, after a failure that may pass.
+   * @param {Failure} failure
+   * @param {number} [jitter]
+   */
+  nextPause(failure, jitter) {
+    if (Date.now() - this.#openedAt >= HEALTHY_MS) this.#failures = 0;
+    if (this.#hasResult) this.#failures = Math.min(this.#failures, LAST_ROUND_WITH_EVENTS);
+    const round = this.#failures;
+    this.#failures++;
+    this.#failedAt = Math.min(this.#failedAt, Date.now());
+    return (failure.retryAfter ?? 0) * 1e3 + backoff(FIRST_PAUSE_MS, round, jitter);
+  }
+  /** Reports whether the gateway has accepted the last opening, and ended it at once. New credentials alone may not stop that. */
+  wasCutShort() {
+    return this.#wasOpen && Date.now() - this.#openedAt < HEALTHY_MS;
+  }
+  get hasBegun() {
+    return this.#openedAt > -Infinity;
+  }
+  /** Reports whether the callback has to learn of failed openings. That of a stream learns of each, when the next one is sent. */
+  isOverdue() {
+    return this.#type === "watch" && Date.now() - this.#failedAt >= HIDDEN_MS;
+  }
+  /**
+   * Tells the callback once about a failure that the script still tries to repair.
+   * @param {Failure} failure
+   */
+  warn(failure) {
+    if (this.#isWarned) return;
+    this.#isWarned = true;
+    guard(this.#callback, void 0, forPage(failure, false));
+  }
+  /** @param {Failure} [failure] */
+  end(failure) {
+    if (failure) guard(this.#callback, void 0, forPage(failure, true));
+    else guard(this.#onEnd);
+  }
+};
+
+// src/session.js
+var MAX_OPEN = 768;
+var FULL = { code: "resource_exhausted", message: `${MAX_OPEN} calls, streams and watches are open` };
+var WAIT_MS = 1e4;
+var LATE_MS = 1e3;
+var Session = class {
+  #settings;
+  #connection;
+  /**
+   * The operations that have not ended, in the order in which the page has made them.
+   * @type {Map<Operation, Place>}
+   */
+  #places = /* @__PURE__ */ new Map();
+  /** @type {Set<Operation>} */
+  #queued = /* @__PURE__ */ new Set();
+  /** @type {Map<number, Operation>} */
+  #sent = /* @__PURE__ */ new Map();
+  #lastId = 0;
+  /** When the outage began. */
+  #offlineAt = Infinity;
+  #isClosed = false;
+  /** @param {Settings} settings */
+  constructor(settings) {
+    this.#settings = settings;
+    this.#connection = new Connection(settings, {
+      needsLink: () => this.#queued.size > 0 || this.#offlineAt < Infinity,
+      linkReady: () => this.#flush(),
+      linkEnded: (link, remains, reason) => this.#linkEnded(link, remains, reason),
+      frame: (frame) => this.#receive(frame),
+      online: () => this.#online(),
+      offline: (reason) => this.#offline(reason),
+      closed: () => this.#cancelCalls()
+    });
+  }
+  /**
+   * Returns the function that stops the operation.
+   * @param {Operation} op
+   */
+  add(op) {
+    const isFull = op instanceof Call && !this.#connection.link && this.#queuedCalls().length >= MAX_WAITING;
+    if (isFull) this.#refuse(op, "resource_exhausted", "too many calls wait for a connection");
+    else this.#enqueue(op);
+    return () => this.#stop(op);
+  }
+  close() {
+    this.#isClosed = true;
+    for (const op of this.#subscriptions()) this.#stop(op);
+    this.#connection.close({ code: "canceled", message: "close was called before the reply arrived" });
+  }
+  #subscriptions() {
+    return [...this.#places.keys()].filter((op) => op instanceof Subscription);
+  }
+  #queuedCalls() {
+    return [...this.#queued].filter((op) => op instanceof Call);
+  }
+  /**
+   * Only this function changes the place of an operation. Without a place, the operation has ended.
+   * @param {Operation} op
+   * @param {Place} [place]
+   */
+  #move(op, place) {
+    const old = this.#places.get(op);
+    clearTimeout(old?.timer);
+    this.#queued.delete(op);
+    if (old?.is === "sent") this.#sent.delete(old.id);
+    if (place) this.#places.set(op, place);
+    else this.#places.delete(op);
+    if (place?.is === "queued") this.#queued.add(op);
+    if (place?.is === "sent") this.#sent.set(place.id, op);
+  }
+  /** @param {Operation} op */
+  #enqueue(op) {
+    this.#move(op, { is: "queued", timer: this.#connection.link ? void 0 : this.#limitWait(op) });
+    this.#connection.need();
+    this.#flush();
+  }
+  /**
+   * Without a timeout, a call outlasts a planned close, which can wait for a slow call.
+   * @param {Operation} op
+   * @returns {Timer | undefined}
+   */
+  #limitWait(op) {
+    if (op instanceof Subscription) return void 0;
+    return setTimeout(() => {
+      const place = this.#places.get(op);
+      const mayWait = !op.deadline && this.#connection.sincePlannedClose < WAIT_MS;
+      if (place && mayWait) place.timer = this.#limitWait(op);
+      else this.#refuse(op, "unavailable", "there is no connection to a gateway");
+    }, op.deadline ? op.deadline - Date.now() : WAIT_MS);
+  }
+  #flush() {
+    for (const op of this.#queued) {
+      const { link } = this.#connection;
+      if (!link || this.#isClosed) return;
+      this.#transmit(op, link);
+    }
+  }
+  /**
+   * @param {Operation} op
+   * @param {Link} link
+   */
+  #transmit(op, link) {
+    const deadline = op instanceof Call ? op.deadline : void 0;
+    const isFull = this.#settings.wantsSocket && this.#sent.size >= MAX_OPEN;
+    if (isFull && op instanceof Subscription && op.hasBegun) return this.#pause(op, FULL);
+    if (isFull) return this.#refuse(op, FULL.code, FULL.message);
+    if (deadline && deadline <= Date.now()) return this.#refuse(op, "deadline_exceeded", "the deadline passed before the call was sent");
+    this.#lastId++;
+    const id = this.#lastId;
+    if (op instanceof Call && op.isSend && !link.answersSends) {
+      this.#move(op);
+    } else {
+      const timer = deadline ? setTimeout(() => this.#giveUp(op), timeLeft(deadline) + LATE_MS) : void 0;
+      this.#move(op, { is: "sent", id, link, at: Date.now(), timer });
+    }
+    link.send(op.opening(id));
+    if (op instanceof Subscription) op.opened();
+  }
+  /** @param {Operation} op */
+  #stop(op) {
+    const place = this.#places.get(op);
+    this.#move(op);
+    if (place?.is === "sent") place.link.cancel(place.id);
+  }
+  /** @param {Operation} op */
+  #giveUp(op) {
+    this.#stop(op);
+    op.end({ code: "deadline_exceeded", message: "the gateway has not answered by the deadline", outcome: "MAYBE_EXECUTED" });
+  }
+  /**
+   * @param {Operation} op
+   * @param {string} code
+   * @param {string} [message]
+   */
+  #refuse(op, code, message) {
+    this.#move(op);
+    op.end({ code, message, outcome: "NOT_EXECUTED" });
+  }
+  /** @param {Frame} frame */
+  #receive(frame) {
+    const { id, method, key, error } = frame;
+    if (id === void 0) {
+      if (isExpiry(error)) this.#connection.renew(Date.now() - RENEW_MS, false);
+      if (error) guard(this.#settings.onError, { ...forPage(error, true), method, key });
+      return;
+    }
+    const op = this.#sent.get(id);
+    const place = op && this.#places.get(op);
+    if (!op || place?.is !== "sent") return;
+    if (op instanceof Call) this.#settle(op, frame, place.at);
+    else if (frame.last) this.#reopenOrEnd(op, frame, place.at);
+    else op.deliver(frame);
+  }
+  /**
+   * @param {Call} call
+   * @param {Frame} frame
+   * @param {number} sentAt
+   */
+  async #settle(call, { reply, error }, sentAt) {
+    this.#move(call);
+    if (isExpiry(error)) await this.#connection.renew(sentAt, false);
+    call.end(error, reply);
+  }
+  /**
+   * @param {Subscription} op
+   * @param {Frame} frame
+   * @param {number} sentAt
+   */
+  async #reopenOrEnd(op, frame, sentAt) {
+    const next = op.judge(frame);
+    if (next === "end" || !frame.error) {
+      this.#move(op);
+      return op.end(frame.error);
+    }
+    if (next === "pause") return this.#pause(op, frame.error, frame.jitter);
+    this.#move(op, { is: "renewing" });
+    const renewal = await this.#connection.renew(sentAt, op.renewal === "headers");
+    if (!this.#places.has(op)) return;
+    op.renewal = renewal;
+    if (renewal === "nothing" || op.wasCutShort()) this.#pause(op, frame.error);
+    else this.#enqueue(op);
+  }
+  /**
+   * @param {Subscription} op
+   * @param {Failure} failure
+   * @param {number} [jitter]
+   */
+  #pause(op, failure, jitter) {
+    const timer = setTimeout(() => this.#enqueue(op), op.nextPause(failure, jitter));
+    this.#move(op, { is: "paused", timer });
+    if (op.isOverdue()) op.warn(failure);
+  }
+  /**
+   * @param {Link} link
+   * @param {Remains} remains
+   * @param {Failure} reason
+   */
+  #linkEnded(link, remains, reason) {
+    const lost = [];
+    for (const [op, place] of this.#places) {
+      const isOnLink = place.is === "sent" && place.link === link;
+      const fate = isOnLink ? remains.get(place.id) ?? "lost" : void 0;
+      if (isOnLink && op instanceof Subscription) op.interrupt(reason);
+      if (op instanceof Call && fate === "lost") {
+        this.#move(op);
+        lost.push(op);
+      } else if (place.is === "queued") {
+        this.#queued.delete(op);
+        this.#queued.add(op);
+      } else if (place.is === "paused" || isOnLink && fate !== "running") {
+        this.#move(op, { is: "queued", timer: this.#limitWait(op) });
+      }
+    }
+    for (const call of lost) call.end({ ...reason, outcome: "MAYBE_EXECUTED" });
+  }
+  /** Ends the calls of a closed session. Those that a link has sent may still run. */
+  #cancelCalls() {
+    for (const [op, place] of this.#places) {
+      if (place.is === "queued") {
+        this.#refuse(op, "canceled", "close was called before the call was sent");
+        continue;
+      }
+      this.#move(op);
+      const isSend = op instanceof Call && op.isSend;
+      if (!isSend) op.end({ code: "canceled", message: "close was called before the reply arrived", outcome: "MAYBE_EXECUTED" });
+    }
+  }
+  #online() {
+    this.#offlineAt = Infinity;
+    if (!this.#isClosed) this.#settings.onStatus("online");
+  }
+  /** @param {Failure} reason */
+  #offline(reason) {
+    this.#offlineAt = Math.min(this.#offlineAt, Date.now());
+    if (!this.#isClosed) this.#settings.onStatus("offline", reason);
+    if (isRefusal(reason)) {
+      for (const call of this.#queuedCalls()) this.#refuse(call, reason.code, reason.message);
+    }
+    if (isRefusal(reason) || Date.now() - this.#offlineAt >= HIDDEN_MS) {
+      for (const op of this.#subscriptions()) {
+        if (this.#places.has(op)) op.warn(reason);
+      }
+    }
+  }
+};
+
+// src/index.js
+export function connect(baseUrl = "", options = {}) {
+  const { headers = {}, onStatus = () => {
+  }, onError = console.error, socket = false } = options;
+  const gateways = [baseUrl].flat().map((url) => String(url).replace(/\/+$/, ""));
+  if (gateways.length === 0) throw new TypeError("connect needs the URL of at least one gateway");
+  let status = "";
+  const settings = {
+    gateways,
+    wantsSocket: socket,
+    headers: typeof headers === "function" ? headers : () => headers,
+    onError,
+    onStatus(now, reason) {
+      if (now === status) return;
+      status = now;
+      guard(onStatus, now, reason);
+    }
+  };
+  let session;
+  function begin(op) {
+    session ??= new Session(settings);
+    return session.add(op);
+  }
+  const live = {
+    watch: (method, key, request, callback) => begin(new Subscription("watch", targetOf("watch", method, key, request, callback), callback)),
+    close() {
+      const closing = session;
+      session = void 0;
+      closing?.close();
+    }
+  };
+  if (!socket) return live;
+  const liveSocket = {
+    ...live,
+    call: (method, key, request, callOptions) => new Promise((resolve, reject) => {
+      const target = targetOf("call", method, key, request, resolve);
+      begin(new Call("call", target, callOptions, (reply, error) => error ? reject(error) : resolve(reply)));
+    }),
+    send(method, key, request, callOptions) {
+      const target = targetOf("call", method, key, request, onError);
+      begin(new Call("send", target, callOptions, (_, error) => error && onError({ ...error, method, key })));
+    },
+    stream(method, key, request, callback, { onEnd } = {}) {
+      return begin(new Subscription("stream", targetOf("stream", method, key, request, callback), callback, onEnd));
+    }
+  };
+  return liveSocket;
+}
+function targetOf(type, method, key, request, callback) {
+  if (typeof method !== "string" || typeof key !== "string" || typeof callback !== "function") {
+    throw new TypeError(`call ${type}("package.Service/Method", key, request${type === "call" ? "" : ", callback"}), with a string as the key`);
+  }
+  if (!isUnicode(method) || !isUnicode(key)) throw new TypeError("the key is not valid Unicode");
+  const json = JSON.stringify(request ?? {});
+  if (json === void 0) throw new TypeError("the request must be an object");
+  return { method, key, json };
 }

@@ -74,7 +74,7 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - if: matrix.part == 'browser' || matrix.part == 'clients' || matrix.part == 'site'
+      - if: matrix.part == 'gate' || matrix.part == 'browser' || matrix.part == 'clients' || matrix.part == 'site'
         uses: actions/setup-node@v7
         with:
           node-version: 26

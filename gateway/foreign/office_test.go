@@ -136,12 +136,23 @@ func (d *desk) Add(ctx context.Context, r *deskv1.AddRequest) (*deskv1.AddRespon
 }
 
 // Try runs a script: "refuse" returns an error, "wait" waits until the caller cancels, and "left"
-// waits until the latest stream of the desk has ended.
+// waits until the latest stream of the desk has ended. "flood" publishes more events than a
+// subscriber can be behind, and "garbage" one that cannot be encoded.
 func (d *desk) Try(ctx context.Context, r *deskv1.TryRequest) (*deskv1.TryResponse, error) {
 	d.office.ran(d.key)
 	switch r.GetScript() {
 	case "refuse":
 		return nil, connect.NewError(connect.CodeNotFound, "no such thing")
+	case "flood":
+		for range 5000 {
+			if err := d.counts.Publish(ctx, &deskv1.AddResponse{Desk: d.key, Sum: d.state.Sum}); err != nil {
+				return nil, err
+			}
+		}
+	case "garbage":
+		if err := d.counts.Publish(ctx, &deskv1.AddResponse{Desk: "\xff"}); err != nil {
+			return nil, err
+		}
 	case "wait":
 		<-ctx.Done()
 		return nil, ctx.Err()

@@ -30,15 +30,11 @@ function showRoom() {
   room.stop();
   room = { key, world: {}, stop() {} };
   if (!key) return;
-  room.stop = live.stream("arena.v1.Room/Frames", key, {}, (world, error) => {
-    if (world) {
-      room.world = world;
-      showFrame(key, world, me);
-      render();
-    } else if (error.last) { // such as a tab that has fallen too far behind
-      room.key = "";
-      setTimeout(showRoom, 500);
-    }
+  room.stop = live.stream("arena.v1.Room/Frames", key, {}, (world) => {
+    if (!world) return; // each frame has the whole world, so missed ones do not matter
+    room.world = world;
+    showFrame(key, world, me);
+    render();
   });
 }
 

@@ -58,8 +58,9 @@ async function everything(url, key) {
   assert(refused[0].last && refused[0].code === "invalid_argument");
 
   await control("move/" + encodeURIComponent(key));
-  await until(() => sums.length > want.length);
+  await until(() => sums.length > want.length && sums.at(-1).sum);
   assert.equal(sums.at(-1).sum, String(sum));
+  assert(sums[want.length].missed && !sums[want.length].last);
   sums.stop();
   await live.call(DESK + "Try", key, { script: "left" });
   live.close();
@@ -73,7 +74,7 @@ const tests = {
   },
   async "they use HTTP at a gateway without sockets"() {
     await everything(base + "/old", "old");
-    assert.equal(sockets.length, 1);
+    assert(sockets.every((socket) => socket.sent.length === 0));
   },
   async "and at one without the option, with a warning"() {
     const live = connect(base + "/plain", { socket: true });
@@ -87,6 +88,12 @@ const tests = {
     assert.equal((await live.call(DESK + "Add", "proxied", { amount: 1 })).sum, "1");
     live.close();
   },
+  async "and with a header that only a request can have"() {
+    const live = connect(base, { socket: true, headers: { "X-User": "ann" } });
+    assert.equal((await live.call(DESK + "Add", "header", { amount: 1 })).sum, "1");
+    assert.match(warnings[0], /X-User.*WithCORSHeaders/);
+    live.close();
+  },
   async "a lost socket repeats no call and no page"() {
     const statuses = [], live = connect(base, { socket: true, onStatus: (status) => statuses.push(status) });
     const sums = follow(live.stream, DESK + "Watch", "lost"), log = follow(live.watch, BOARD + "Notes", "lost");
@@ -98,7 +105,8 @@ const tests = {
     assert.equal(await open, "unavailable MAYBE_EXECUTED");
 
     await live.call(BOARD + "Post", "lost", { text: "2" });
-    await until(() => sums.length === 2 && notes().length >= 2);
+    await until(() => sums.length === 3 && notes().length >= 2);
+    assert.deepEqual(sums.map(({ missed }) => missed), [undefined, true, undefined]);
     assert.deepEqual(notes(), ["1", "2"]);
     assert.deepEqual(sockets[1].sent.map((frame) => frame.type), ["headers", "stream", "watch", "call"]);
     assert.deepEqual(statuses, ["online", "offline", "online"]);
@@ -175,9 +183,9 @@ const tests = {
     live.close();
   },
   async "calls that were never sent are NOT_EXECUTED"() {
-    const forbidden = connect(base, { socket: true, headers: { "X-User": "ann" } });
-    assert.equal(await failure(forbidden.call(DESK + "Add", "a", {})), "invalid_argument NOT_EXECUTED");
-    forbidden.close();
+    const invalid = connect(base, { socket: true, headers: { Authorization: "two\nlines" } });
+    assert.equal(await failure(invalid.call(DESK + "Add", "a", {})), "invalid_argument NOT_EXECUTED");
+    invalid.close();
 
     const live = connect(base, { socket: true, headers: () => new Promise(() => {}) });
     assert.equal(await failure(live.call(DESK + "Add", "a", {}, { timeoutMs: 5 })), "unavailable NOT_EXECUTED");

@@ -225,6 +225,7 @@ const tests = {
       assert.equal(await timers.fire(), 35_000);
       assert(signals[i].aborted);
       pauses.push(await timers.fire());
+      await timers.fire(); // gathers the watches
     }
     Math.random = random;
     assert.deepEqual(pauses, [500, 1000, 2000, 4000, 8000, 15_000, 15_000]);

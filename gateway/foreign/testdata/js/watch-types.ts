@@ -14,6 +14,6 @@ connect().close();
 const socket = connect("", { socket: true, onError: (error) => console.log(error.outcome, error.method) });
 const counted: Promise<{ count?: number }> = socket.call("board.v1.Board/Post", "a", { text: "x" }, { timeoutMs: 500, idempotencyKey: "k" });
 socket.send("desk.v1.Desk/Tell", "a", { amount: 1 });
-socket.stream<{ sum?: string }>("desk.v1.Desk/Watch", "a", {}, (event, error) => console.log(event?.sum, error?.last), { onEnd: stop })();
+socket.stream<{ sum?: string }>("desk.v1.Desk/Watch", "a", {}, (event, error) => console.log(event?.sum, error?.last, error?.missed), { onEnd: stop })();
 // @ts-expect-error only a socket sends calls
 live.call("board.v1.Board/Post", "a", {});
