@@ -9,7 +9,6 @@ import (
 
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
@@ -31,7 +30,7 @@ func publicError(err error) *connect.Error {
 		if isUnexpected(e) {
 			code = connect.CodeInternal
 		}
-	case cajun.OutcomeOf(e) == guarantee.Answered:
+	case rpc.IsOfHandler(cajun.OutcomeOf(e)):
 	default:
 		message = rpc.PublicText(e.Code(), message, rpc.ExceededIn(details))
 	}

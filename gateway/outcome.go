@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// OutcomeHeader is the response header of a failed call with its outcome: NOT_EXECUTED, NOT_COMMITTED, ANSWERED or
+// OutcomeHeader is the response header of a failed call with its outcome: NOT_EXECUTED, NOT_COMMITTED, ANSWERED, KEPT or
 // MAYBE_EXECUTED. A stream that has already begun has it as a trailer. gRPC clients find it in the trailers of each failed call.
 const OutcomeHeader = "Cajun-Outcome"
 
@@ -65,6 +65,9 @@ func forClient(e *connect.Error, noCallStatus bool) (visible *connect.Error, out
 	}
 	if text := rpc.ClientText(e.Message()); text != e.Message() {
 		e = rpc.Reworded(e, text, e.Details())
+	}
+	if status.GetOutcome() == rpc.OutcomeKept {
+		return e, "KEPT"
 	}
 	return e, strings.TrimPrefix(status.GetOutcome().String(), "OUTCOME_")
 }

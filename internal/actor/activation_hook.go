@@ -64,6 +64,9 @@ func (a *activation) runHook(h hook, mode hookEffects, needs *call) error {
 	if retry != nil { // for example, it could not read rows
 		return retryCause{retry}
 	}
+	if rpc.Keeps(err) {
+		return fmt.Errorf("the changes of %s are undone, because cajun.Keep does not work in a hook; its error was: %v", h.name, err)
+	}
 	if err != nil {
 		return err
 	}

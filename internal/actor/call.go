@@ -221,6 +221,7 @@ func (c *call) isWithdrawn() bool { return c.state.Load() == callWithdrawn }
 // answer sends the result to the caller.
 func (c *call) answer(r rpc.Result) {
 	c.assertStored(r)
+	r = c.forCaller(r)
 
 	if c.awaitedReply != nil {
 		if r.Fail == nil {

@@ -45,7 +45,7 @@ import (
 //  3. Before the handler, call.recall checks the caller's session (admitCaller), and looks the ID up in the actor's journal. A new
 //     call runs. A known one gets the stored reply (replay). One below the watermark is refused.
 //  4. After the handler, addReply adds the ID, the reply and the watermark to the write of the turn. An error of the handler is a
-//     reply, too: its changes roll back, and only the error is stored.
+//     reply, too: its changes roll back, and only the error is stored, unless it keeps them (turn_keep.go).
 //     A timeout, or a rollback after a conflict, is none, so a repeat runs the handler again.
 //  5. The write commits, and then the reply leaves (package group, call_reply.go).
 //
@@ -222,7 +222,7 @@ func (a *activation) queuedKeys() (calls []journal.KeyedCall) {
 func (c *call) replay(stored *statev1.Reply) rpc.Result {
 	if !c.hasRequestOf(stored) {
 		effect := "has taken effect"
-		if stored.GetFailure() != nil {
+		if f := stored.GetFailure(); f != nil && cajunv1.Outcome(f.GetOutcome()) != rpc.OutcomeKept {
 			effect = "has ended with an error"
 		}
 		return rpc.Failed(anotherRequest(c.CallID, stored, effect))
@@ -322,7 +322,7 @@ func (c *call) addReply(turn *journal.Write, r rpc.Result) {
 	turn.Open = c.open
 
 	turn.Reply = &statev1.Reply{Sequence: c.CallID.Sequence, RequestHash: c.hash, RequestDigest: c.digest, Payload: r.Payload}
-	if fail := r.Fail; fail != nil {
+	if fail := c.forCaller(r).Fail; fail != nil {
 		stored := &statev1.Failure{Code: uint32(fail.Code), Message: fail.Message, InternalText: fail.InternalText,
 			Outcome: uint32(rpc.EncodeOutcome(fail.Outcome))}
 		for _, d := range fail.Details {

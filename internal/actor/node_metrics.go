@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -192,9 +193,10 @@ func (c *call) measure(r rpc.Result, now time.Time) {
 
 	code := connect.Code(0)
 	text := ""
-	if r.Fail != nil {
-		code = r.Fail.Code
-		text = r.Fail.Message
+	fail := cmp.Or(r.Fail, r.Kept)
+	if fail != nil {
+		code = fail.Code
+		text = fail.Message
 	}
 	if c.turn.span != nil {
 		c.turn.span.End(code, text)
@@ -204,7 +206,7 @@ func (c *call) measure(r rpc.Result, now time.Time) {
 	took := now.Sub(c.began)
 	m.End(s.id.Number, c.Level, code, took)
 	s.node.recent.add(s.id, &record{method: c.method, key: c.activation.self.key, took: took, waited: c.turn.timing.waited,
-		id: c.CallID}, c.began, r.Fail)
+		id: c.CallID}, c.began, fail)
 	c.began = time.Time{}
 }
 

@@ -17,7 +17,7 @@ package actor
 //     commits that its caller relies on, and has a place in the order of all calls (Scope.Next).
 //  2. Execute. The participant discards its prepared commits that the call does not list (activation.follow), and runs its handler.
 //     If that changes it, it locks itself (durable.lockWith). Its reply carries its part, and those of its own calls (call.endJoined,
-//     Scope.Returned).
+//     Scope.Returned). An error carries only the versions that were read, unless it keeps the changes (turn_keep.go).
 //  3. Submit. The root's handler returns, and its turn enters the next batch of group commit with all parts (durable.submitFor).
 //     Participants that were called within the coordinator's node are validated and unlocked now, before the flush (Scope.afterStaging).
 //     Whoever sees their changes commits in the same batch or later, and is rolled back with them: see package group.

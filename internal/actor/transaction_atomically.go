@@ -155,6 +155,22 @@ func (f *function) run(ctx context.Context, fn func(context.Context) error) (ret
 		err = fn(f)
 	}()
 	returned = true
+	return f.end(ctx, err)
+}
+
+// end is store for each error of the function. The result has the outcome of this transaction where it could mislead otherwise.
+func (f *function) end(ctx context.Context, err error) (retry *rpc.Failure, _ error) {
+	if rpc.Keeps(err) {
+		retry, failed := f.store(ctx, nil)
+		if retry != nil || failed != nil {
+			return retry, failed
+		}
+		return nil, rpc.Concluded(err, guarantee.Kept)
+	}
+
+	if err != nil && rpc.OutcomeOf(err) == guarantee.Kept { // the function passes on the error of a call, whose changes are rolled back now
+		err = rpc.Concluded(err, guarantee.Answered)
+	}
 	return f.store(ctx, err)
 }
 

@@ -193,11 +193,11 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 	}
 
 	switch {
-	case fail == nil:
+	case fail == nil, fail.Outcome == guarantee.Kept:
 		if refused := s.accept(changes.Parts, changes.Statements); refused != nil {
 			return undoneCall(o, refused)
 		}
-		return nil
+		return fail
 	case fail.RetryTransaction:
 		if s.hasStorer() {
 			fail = s.retryWithoutStorer(fail.Message)
@@ -212,7 +212,8 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 			return undoneCall(o, refused)
 		}
 	}
-	if fail.Outcome == guarantee.MaybeExecuted {
+	// A stored reply can have this outcome, too: an earlier release replays one that is Kept like that.
+	if fail.Outcome == guarantee.MaybeExecuted && !fail.IsAnswer() {
 		undone := *fail // the transaction does not contain the changes of a call without an answer
 		undone.Outcome = guarantee.NotCommitted
 		fail = &undone

@@ -302,7 +302,7 @@ func (c *call) needsStore() bool {
 }
 
 // handle runs the handler with the node's interceptors. The outcome of a failure is Answered if the
-// handler has returned it.
+// handler has returned it. See turn_keep.go for an error that is no failure of the turn.
 func (c *call) handle() (r rpc.Result) {
 	a := c.activation
 	defer func() {
@@ -351,10 +351,12 @@ func (c *call) handle() (r rpc.Result) {
 	}
 	replaced := c.refuseReplacedState()
 	switch {
-	case err != nil:
+	case err != nil && !c.keeps(err):
 		return rpc.Failed(c.handlerFailure(err))
 	case replaced != nil:
 		return rpc.Failed(replaced)
+	case err != nil:
+		return c.keep(err)
 	case events != nil && !events.IsFilled():
 		return rpc.Failed(rpc.Unstorable(connect.CodeInternal, "an inbound interceptor returned no error, although there is no "+
 			"stream of %s: return what next returned, or an error", c.method.spec.Path()))

@@ -36,8 +36,13 @@ func (c *call) invoke(ctx context.Context, instance any) (proto.Message, error) 
 
 	run := &interception{call: c, gate: rpc.NewGate()}
 	reply, err := run.pass(ctx, intercepted)
-	if err == nil && run.failed != nil {
+	switch {
+	case err == nil && run.failed != nil:
 		return nil, run.failed
+	case run.failed == errHandlerPanicked && rpc.Keeps(err):
+		return nil, run.failed
+	case rpc.Keeps(run.failed): // an interceptor that rewords the error must not undo a count of failures
+		return nil, rpc.Keep(err)
 	}
 	return reply, err
 }

@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/base/seam"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // This file runs handlers twice in tests, with an undo between.
@@ -123,7 +124,8 @@ func (c *call) runAndRollBack(ctx context.Context, r *HandlerReplay, instance *a
 	a := c.activation
 	t := &c.turn
 	reply, err = c.runAttempt(ctx, *instance, proto.Clone(req)) // the handler may change its request, or keep it
-	if !r.canUndo(a.path()) || err != nil || t.interruption() != nil {
+	hasFailed := err != nil && !rpc.Keeps(err)
+	if !r.canUndo(a.path()) || hasFailed || t.interruption() != nil {
 		return reply, true, err
 	}
 	hasLeft := c.guard.leave()

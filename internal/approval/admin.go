@@ -18,6 +18,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/base/column"
@@ -99,7 +100,7 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 	c.Headers = map[string]string{rpc.PrincipalHeader: c.Principal}
 	result, err := engine.PartsOf(a.Node.Runtime()).Effects().Try(ctx, c)
 	if err != nil {
-		return nil, err
+		return nil, tellKept(err)
 	}
 	reply := &adminv1.CallActorResponse{Effect: result.Effect, IsStored: result.IsStored, IsReplayed: result.IsReplayed}
 	if result.Reply != nil {
@@ -108,6 +109,14 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 		reply.ReplyJson = string(text)
 	}
 	return reply, nil
+}
+
+// tellKept adds to the error of an operator's call that it has committed, if it has. The handler's code would hide that text.
+func tellKept(err error) error {
+	if err == nil || rpc.OutcomeOf(err) != guarantee.Kept {
+		return err
+	}
+	return rpc.NewError(connect.CodeUnknown, guarantee.Kept, "the call has committed its changes, and has returned an error: %v", err)
 }
 
 // isUsed reports whether a node has ever hosted approvals.
@@ -206,7 +215,7 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 	}
 	result, err := engine.PartsOf(n.Runtime()).Effects().Try(ctx, c)
 	if err != nil || result.IsStored {
-		return decided, err
+		return decided, tellKept(err)
 	}
 	if result.ForOperators == "" {
 		return nil, connect.Errorf(connect.CodeFailedPrecondition, "nothing was stored, because the call cannot be approved now: %s",

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/seam"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -79,7 +80,10 @@ func (n *node) Run(ctx context.Context, c seam.Code, run func(context.Context) e
 	}
 	n.log(text, p.shape)
 	err := n.watch(ctx, before+actorName(c.Kind, c.Key)+after, c.Sort == seam.Step, run)
-	if err != nil {
+	switch {
+	case c.Sort == seam.Handler && rpc.Keeps(err):
+		n.log(actorName(c.Kind, c.Key)+after+" fails, and keeps its changes: "+err.Error(), failsEssence)
+	case err != nil:
 		n.log(before+actorName(c.Kind, c.Key)+after+" fails: "+err.Error(), failsEssence)
 	}
 	if n.reach(p.followedBy(end), ends, true) == evict {

@@ -7,7 +7,6 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/ended"
 )
 
@@ -44,7 +43,7 @@ func CallerError(ctx context.Context, limit time.Time, err error) error {
 		return nil
 	}
 	why := callerContextErr(ctx, limit)
-	if why != nil && OutcomeOf(err) == guarantee.Answered {
+	if why != nil && IsOfHandler(OutcomeOf(err)) {
 		if code := connect.CodeOf(err); code != connect.CodeDeadlineExceeded && code != connect.CodeCanceled {
 			why = nil
 		}

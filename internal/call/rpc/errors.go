@@ -39,6 +39,12 @@ func OutcomeOf(err error) guarantee.Outcome {
 	return DecodeOutcome(statusOf(err).GetOutcome())
 }
 
+// OutcomeKept is the encoded form of guarantee.Kept.
+const OutcomeKept cajunv1.Outcome = 5
+
+// IsOfHandler reports whether an error with this outcome is one that the handler has returned.
+func IsOfHandler(o guarantee.Outcome) bool { return o == guarantee.Answered || o == guarantee.Kept }
+
 // DecodeOutcome converts an outcome from its encoded form.
 func DecodeOutcome(o cajunv1.Outcome) guarantee.Outcome {
 	switch o {
@@ -48,6 +54,8 @@ func DecodeOutcome(o cajunv1.Outcome) guarantee.Outcome {
 		return guarantee.NotCommitted
 	case cajunv1.Outcome_OUTCOME_ANSWERED:
 		return guarantee.Answered
+	case OutcomeKept:
+		return guarantee.Kept
 	}
 	return guarantee.MaybeExecuted
 }
@@ -61,6 +69,8 @@ func EncodeOutcome(o guarantee.Outcome) cajunv1.Outcome {
 		return cajunv1.Outcome_OUTCOME_NOT_COMMITTED
 	case guarantee.Answered:
 		return cajunv1.Outcome_OUTCOME_ANSWERED
+	case guarantee.Kept:
+		return OutcomeKept
 	}
 	return cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED
 }
@@ -124,7 +134,7 @@ func Unstorable(code connect.Code, format string, args ...any) *Failure {
 // IsAnswer reports whether the failure is the final reply to the call: the handler has returned an
 // error, or a result that cannot be stored.
 func (f *Failure) IsAnswer() bool {
-	return f.Outcome == guarantee.Answered || (f.Final && f.Outcome != guarantee.NotExecuted)
+	return IsOfHandler(f.Outcome) || (f.Final && f.Outcome != guarantee.NotExecuted)
 }
 
 // IsLasting reports whether an error concerns the request or its sender, so that another attempt would end in the same way.
@@ -233,7 +243,7 @@ func HandlerError(err error) *Failure {
 // calls that a handler has made.
 func isInternalText(s *cajunv1.CallStatus) bool {
 	return s.GetInternalText() || (s.GetOutcome() != cajunv1.Outcome_OUTCOME_UNSPECIFIED &&
-		s.GetOutcome() != cajunv1.Outcome_OUTCOME_ANSWERED)
+		!IsOfHandler(DecodeOutcome(s.GetOutcome())))
 }
 
 // Interrupted returns the failure of a call whose caller has stopped waiting because of cause.

@@ -47,7 +47,7 @@ func Because(r Rerun, format string, args ...any) *Failure {
 // Rerun returns the reason that a failure stands for. No error of a handler has one. f may be nil.
 func (f *Failure) Rerun() Rerun {
 	switch {
-	case f == nil || f.Outcome == guarantee.Answered:
+	case f == nil || IsOfHandler(f.Outcome):
 	case f.Code == connect.CodeAborted: // the reply to a request to store a transaction does not carry RetryTransaction
 		return Conflict
 	case f.RetryTransaction && f.Code == connect.CodeFailedPrecondition:

@@ -21,6 +21,9 @@ type Result struct {
 	Payload []byte
 	// Fail is the reason if the call has failed, and otherwise nil.
 	Fail *Failure
+	// Kept is the error of a handler that keeps its changes. Its turn counts as a success at the actor, so Fail is nil there. Callers
+	// get it as Fail.
+	Kept *Failure
 	// Replayed is true if the reply was stored for an earlier call.
 	Replayed bool
 	// Changes is what a call adds to the transaction that it belongs to. It may be nil if that is nothing.

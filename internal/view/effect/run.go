@@ -23,6 +23,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/transaction"
@@ -54,6 +55,8 @@ type attempt struct {
 	// visible has no values of hidden fields. whole has them, and only its signature leaves the node.
 	visible, whole *effectv1.Effect
 	integers       *integers
+	// kept is the error with which the function keeps these changes, or nil.
+	kept error
 }
 
 // errUnprobed ends an attempt that cannot be described without a probe.
@@ -100,7 +103,10 @@ func (r *series) describeAndDecide(ctx context.Context, preview transaction.Prev
 			untimed = result.integers
 			return errUntimed
 		}
-		return decide(ctx, result)
+		if err := decide(ctx, result); err != nil {
+			return err
+		}
+		return result.kept
 	})
 	switch {
 	case errors.Is(err, errUnprobed):
@@ -131,10 +137,11 @@ func (r *series) probe(ctx context.Context) *integers {
 // describeAttempt calls fn, and describes its changes.
 func (r *series) describeAttempt(ctx context.Context) (*attempt, error) {
 	began := time.Now()
-	if err := r.fn(ctx); err != nil {
-		return nil, err
+	kept := r.fn(ctx)
+	if kept != nil && !rpc.Keeps(kept) {
+		return nil, kept
 	}
-	result := &attempt{parts: actor.PreviewParts(ctx)}
+	result := &attempt{parts: actor.PreviewParts(ctx), kept: kept}
 	d, err := newDescription(ctx, r.Kinds, result.parts, r.request, began)
 	if err != nil {
 		return nil, err
@@ -165,12 +172,20 @@ func (r *Runner) StoreIf(ctx context.Context, name string, fn func(context.Conte
 	})
 }
 
-// Preview is StoreIf without storing.
+// Preview is StoreIf without storing. If fn keeps its changes with an error, it returns both.
 func (r *Runner) Preview(ctx context.Context, name string, fn func(context.Context) error) (e *effectv1.Effect, err error) {
-	if err := r.StoreIf(ctx, name, fn, func(visible *effectv1.Effect) error { e = visible; return errUndo }); !errors.Is(err, errUndo) {
+	var latest error
+	err = r.StoreIf(ctx, name, func(ctx context.Context) error {
+		latest = fn(ctx)
+		return latest
+	}, func(visible *effectv1.Effect) error {
+		e = visible
+		return errUndo
+	})
+	if !errors.Is(err, errUndo) {
 		return nil, err
 	}
-	return e, nil
+	return e, rpc.Concluded(latest, guarantee.Answered)
 }
 
 // randomPart returns what differs between two attempts that have begun with the same actors, or "".

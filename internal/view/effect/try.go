@@ -1,6 +1,7 @@
 package effect
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -82,7 +83,8 @@ type trial struct {
 	hasNoStore bool
 }
 
-// Try makes a call, and stores it if its effect is approved. Otherwise the effect in the result has an ID for the approval.
+// Try makes a call, and stores it if its effect is approved. Otherwise the effect in the result has an ID for the approval. A call that
+// fails gets no ID, even if its error keeps changes. These are stored only if they need no further approval.
 func (r *Runner) Try(ctx context.Context, c Proposal) (TryResult, error) {
 	t, err := r.newTrial(ctx, c)
 	if err != nil {
@@ -155,6 +157,9 @@ func (t *trial) call(ctx context.Context) error {
 	}
 	reply, err := t.Method.Call(ctx, t.attempts.Runner, t.Key, proto.Clone(t.Request))
 	t.result = TryResult{Reply: reply.Message}
+	if rpc.OutcomeOf(err) == guarantee.Kept {
+		return rpc.Keep(err) // the transaction stands for this one call
+	}
 	return err
 }
 
@@ -164,14 +169,14 @@ func (t *trial) run(ctx context.Context, preview transaction.Preview, accept fun
 		t.latest = latest
 		t.note()
 		if !t.result.IsReplayed && !accept(t.latest) {
-			return errUndo
+			return cmp.Or(rpc.Concluded(latest.kept, guarantee.Answered), errUndo)
 		}
 		if t.Then != nil {
 			return t.Then(ctx, t.result)
 		}
 		return nil
 	})
-	t.result.IsStored = err == nil
+	t.result.IsStored = err == nil || rpc.OutcomeOf(err) == guarantee.Kept
 	if errors.Is(err, errUndo) {
 		return nil
 	}
