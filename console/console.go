@@ -13,12 +13,12 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
-	"golang.org/x/net/netutil"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/console/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/base/servertls"
 	"github.com/cajun-go/cajun/internal/call/telemetry"
 	"github.com/cajun-go/cajun/internal/view/bulkapi"
@@ -28,7 +28,9 @@ import (
 const (
 	maxConnections = 256
 	maxRequest     = 1 << 20 // bytes
+	maxHeader      = 64 << 10
 	headerTimeout  = 10 * time.Second
+	bodyTimeout    = 30 * time.Second
 	idleTimeout    = 2 * time.Minute
 	// closeTimeout is how long running requests may continue when the node stops.
 	closeTimeout = time.Second
@@ -68,7 +70,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	base, abort := context.WithCancel(context.Background())
 	s := &server{node: n, addr: addr, config: c, log: n.Logger(), abort: abort}
 	s.http = &http.Server{
-		Handler: s.handler(), ReadHeaderTimeout: headerTimeout, IdleTimeout: idleTimeout,
+		Handler: s.handler(), ReadHeaderTimeout: headerTimeout, IdleTimeout: idleTimeout, MaxHeaderBytes: maxHeader,
 		BaseContext: func(net.Listener) context.Context { return base },
 	}
 	scheme := "http"
@@ -76,8 +78,10 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 		scheme = "https"
 	}
 	serve := servertls.Prepare(s.http, c.tls, "console", s.log)
+	limited := &input.Listener{Listener: l, Budget: engine.InputOf(n.Runtime()), Most: maxConnections}
+	limited.Prepare(s.http)
 	s.serving.Go(func() {
-		if err := serve(netutil.LimitListener(l, maxConnections)); !errors.Is(err, http.ErrServerClosed) {
+		if err := serve(limited); !errors.Is(err, http.ErrServerClosed) {
 			s.log.Error("the dashboard has stopped accepting connections", "error", err)
 		}
 	})
@@ -99,7 +103,7 @@ func (s *server) Close() error {
 
 // handler returns the handler of all paths.
 func (s *server) handler() http.Handler {
-	api := connect.NewServer(s.guard)
+	api := connect.NewServer(readAhead, s.guard)
 	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: s.node.Runtime().Admin(), Node: s.node,
 		Operator: func(ctx context.Context) string { return admissionFrom(ctx).operator.Name }})
 	adminv1connect.RegisterCollectionServiceHandler(api, s.node.Runtime().Collections())
@@ -113,15 +117,14 @@ func (s *server) handler() http.Handler {
 	bulk.CheckHidden = checkHidden
 	adminv1connect.RegisterBulkServiceHandler(api, bulk)
 	mux := http.NewServeMux()
-	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(),
-		connecthttp.WithGRPCWeb())
+	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(), connecthttp.WithGRPCWeb(),
+		connecthttp.WithCodecs(input.NewBinaryCodec(nil), input.NewJSONCodec()), connecthttp.WithCompressors(input.Gzip(engine.InputOf(s.node.Runtime()))))
 	mux.Handle("/", s.forOperators(ui.Handler()))
 	mux.Handle("GET /metrics", s.forOperators(http.HandlerFunc(s.metrics)))
 	probes := http.NewServeMux()
 	probes.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { answer(w, http.StatusOK, "ok") })
 	probes.HandleFunc("GET /readyz", s.ready)
-	probes.Handle("/", s.check(mux))
-	return probes
+	return s.charge(probes, s.check(occupy(mux)))
 }
 
 // check refuses requests that web pages of others have caused, and finds the operator.

@@ -55,14 +55,6 @@ func ParseFrame(data []byte) ([]byte, error) {
 	return f.answer(), nil
 }
 
-// FrameBytes returns how many bytes of frames a handler of NewHandler holds.
-func FrameBytes(h http.Handler) int64 {
-	return frameMemory(h.(*handler).config) - h.(*handler).freeFrameBytes.Load()
-}
-
-// FillFrameMemory leaves a handler of NewHandler this room for frames.
-func FillFrameMemory(h http.Handler, free int64) { h.(*handler).freeFrameBytes.Store(free) }
-
 // HeldSlots returns how many slots of a handler of NewHandler are taken.
 func HeldSlots(h http.Handler) int {
 	s := &h.(*handler).slots

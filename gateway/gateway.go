@@ -13,6 +13,7 @@ import (
 	"golang.org/x/net/netutil"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/base/servertls"
 )
 
@@ -29,7 +30,7 @@ const maxPerConnection = 256
 // gateway is the HTTP server of a node's gateway.
 type gateway struct {
 	handler  *handler
-	listener net.Listener
+	listener *input.Listener
 	server   *http.Server
 	address  string
 	// serving is closed when the server no longer accepts connections. connections counts the open
@@ -85,8 +86,11 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 			WriteByteTimeout:     c.transferTimeout,
 		},
 	}
-	g.listener = netutil.LimitListener(intakeListener{dropSilent(listener, c.silence), in}, c.maxConnections)
-	go g.accept(servertls.Prepare(g.server, c.tls, "gateway", c.logger))
+	serve := servertls.Prepare(g.server, c.tls, "gateway", c.logger)
+	limited := netutil.LimitListener(intakeListener{dropSilent(listener, c.silence), in}, c.maxConnections)
+	g.listener = &input.Listener{Listener: limited, Budget: h.budget}
+	g.listener.Prepare(g.server)
+	go g.accept(serve)
 	c.logger.Info("gateway started", "address", listener.Addr().String(), "tls", c.tls != nil)
 	return g, nil
 }

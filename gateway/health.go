@@ -75,8 +75,12 @@ func (h health) methods(file protoreflect.FileDescriptor) []connect.Method {
 			Spec: connect.Spec{Schema: desc, Procedure: "/" + healthService + "/" + string(name), StreamType: kind},
 			Handler: func(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
 				req := dynamicpb.NewMessage(desc.Input())
-				if err := stream.Receive(req); err != nil {
-					return receiveError(err)
+				in, err := inboundFrom(ctx)
+				if err == nil {
+					err = in.response.receive(stream, req, h.kinds.caller.config)
+				}
+				if err != nil {
+					return err
 				}
 				return serve(ctx, req.Get(desc.Input().Fields().ByName("service")).String(),
 					func(status protoreflect.EnumNumber) error {

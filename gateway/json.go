@@ -12,25 +12,26 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 // jsonCodec returns the JSON codec for the messages of a kind. A reply may contain an Any of a type
 // that no node knows. The codec then writes the encoded message in base64 instead of an error,
 // because the call has already taken effect.
-func jsonCodec(types *schema.Types) connect.Codec {
+func jsonCodec(types *schema.Types) kindJSON {
 	codec := connectproto.NewJSONCodec(connectproto.WithTypeResolver(types))
 	codec.MarshalOptions.Resolver = anyTypes{types}
-	return kindJSON{codec}
+	return kindJSON{input.JSONCodec{JSONCodec: codec}}
 }
 
 // kindJSON is the JSON codec of a kind. For tools, it also writes zero and false, because a model does not know that a missing field
 // has these values.
-type kindJSON struct{ *connectproto.JSONCodec }
+type kindJSON struct{ input.JSONCodec }
 
 // MarshalWrite implements connect.Codec.
 func (c kindJSON) MarshalWrite(ctx context.Context, to io.Writer, m any) error {
-	codec := *c.JSONCodec
+	codec := *c.JSONCodec.JSONCodec
 	if in, ok := ctx.Value(inboundKey{}).(*inbound); ok && in.detour.Via == ViaTool {
 		codec.MarshalOptions.EmitDefaultValues = true
 	}
@@ -44,7 +45,7 @@ type typed struct {
 }
 
 // typedJSON is the JSON codec of such services.
-type typedJSON struct{ *connectproto.JSONCodec }
+type typedJSON struct{ input.JSONCodec }
 
 // MarshalWrite implements connect.Codec.
 func (c typedJSON) MarshalWrite(ctx context.Context, to io.Writer, m any) error {

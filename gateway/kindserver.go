@@ -9,11 +9,14 @@ import (
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
 	"connectrpc.com/connect/v2/connectproto"
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/base/budget"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
@@ -27,9 +30,9 @@ type routes map[string]http.Handler
 func (r routes) Handle(pattern string, h http.Handler) { r[pattern] = h }
 
 // mount adds all procedures of a server.
-func (r routes) mount(server *connect.Server, c *config, json connect.Codec) {
-	connecthttp.Mount(r, server, connecthttp.WithCodecs(connectproto.NewBinaryCodec(), json),
-		connecthttp.WithReadMaxBytes(c.maxMessage), connecthttp.WithCompressMinBytes(compressMin))
+func (ks *kindServers) mount(r routes, server *connect.Server, binary, json connect.Codec) {
+	connecthttp.Mount(r, server, connecthttp.WithCodecs(binary, json), connecthttp.WithCompressors(ks.gzip),
+		connecthttp.WithReadMaxBytes(ks.caller.config.maxMessage), connecthttp.WithCompressMinBytes(compressMin))
 }
 
 // kindServer serves one kind with its current schema.
@@ -40,7 +43,7 @@ type kindServer struct {
 	routes   routes
 	// procedures is the server behind routes, and json its codec. Watches call it without HTTP.
 	procedures *connect.Server
-	json       connect.Codec
+	json       kindJSON
 	// files returns the files of the schema, for reflection.
 	files func() *protoregistry.Files
 }
@@ -53,9 +56,32 @@ func (s *kindServer) methodName(name string) string {
 	return name
 }
 
+// decode decodes a request that Connect does not read, and adds its memory to a charge.
+func (s *kindServer) decode(charge *budget.Charge, data []byte, isBinary bool, to any) error {
+	m, ok := to.(proto.Message)
+	var err error
+	switch {
+	case !ok:
+		err = connectproto.ErrNotProtoMessage
+	case isBinary:
+		err = input.UnmarshalBinary(charge, s.kind.Types().AtHand(), data, m.ProtoReflect().Descriptor(), m)
+	default:
+		err = input.UnmarshalJSON(charge, s.json.UnmarshalOptions, data, m)
+	}
+
+	if err == nil {
+		return nil
+	}
+	if refusal := input.Refusal(err); refusal != nil {
+		return refusal
+	}
+	return connect.Errorf(connect.CodeInvalidArgument, "unmarshal message: %v", err)
+}
+
 // kindServers creates and keeps the servers of the kinds that clients call.
 type kindServers struct {
 	caller caller
+	gzip   connect.Compressor
 
 	mu sync.Mutex
 	// byName has at most one entry per name and alias of the cluster's kinds.
@@ -73,7 +99,7 @@ func (ks *kindServers) server(ctx context.Context, name string) (*kindServer, er
 	defer ks.mu.Unlock()
 	d := ks.byName[name]
 	if d == nil || d.kind != kind {
-		d = newKindServer(&ks.caller, kind)
+		d = ks.newServer(kind)
 		ks.byName[name] = d
 	}
 	if d.internal {
@@ -138,8 +164,9 @@ func (ks *kindServers) unknown(name string, err error) error {
 	return publicError(err)
 }
 
-// newKindServer creates the procedures of a kind.
-func newKindServer(c *caller, kind *schema.Kind) *kindServer {
+// newServer creates the procedures of a kind.
+func (ks *kindServers) newServer(kind *schema.Kind) *kindServer {
+	c := &ks.caller
 	d := &kindServer{kind: kind, internal: isInternal(kind, kind.Descriptor()), routes: routes{},
 		files: sync.OnceValue(func() *protoregistry.Files {
 			files, err := publicFiles(kind)
@@ -161,7 +188,7 @@ func newKindServer(c *caller, kind *schema.Kind) *kindServer {
 			}})
 	}
 	d.procedures, d.json = server, jsonCodec(kind.Types())
-	d.routes.mount(server, c.config, d.json)
+	ks.mount(d.routes, server, input.NewBinaryCodec(kind.Types().AtHand()), d.json)
 	return d
 }
 

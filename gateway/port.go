@@ -47,8 +47,8 @@ func serveExtension(h *handler, t *transfer, r *http.Request) bool {
 		h.fail(t, r, err)
 		return true
 	}
-	r = r.WithContext(r.Context())
-	r.Body = t
+	r = r.WithContext(t.input.Context(r.Context()))
+	r.Body = &t.input
 	extension.ServeHTTP(t, r)
 	return true
 }
@@ -74,7 +74,7 @@ func (p port) Call(ctx context.Context, r *http.Request, kind, method, key strin
 		inner.Header.Del(name)
 	}
 	inner.Header.Set("Content-Type", "application/json")
-	got := record(p.handler, inner, address{service: kind, method: method, key: key, keyed: key != ""}, d)
+	got := record(p.handler, new(recorded), inner, address{service: kind, method: method, key: key, keyed: key != ""}, d)
 	if got.status == http.StatusOK {
 		return got.Bytes(), nil
 	}

@@ -73,7 +73,7 @@ func servePreview(h *handler, t *transfer, r *http.Request, approved, path strin
 	var result effect.TryResult
 	r = r.Clone(r.Context())
 	r.Body = t
-	got := record(h, r, a, Detour{Via: ViaPreview, Call: func(ctx context.Context, c DetouredCall) (_ proto.Message, err error) {
+	got := record(h, t, r, a, Detour{Via: ViaPreview, Call: func(ctx context.Context, c DetouredCall) (_ proto.Message, err error) {
 		c.Approved = approved
 		result, err = engine.PartsOf(h.node).Effects().Try(ctx, c.Proposal)
 		if err == nil {

@@ -70,8 +70,8 @@ func (qs queries) receive(ctx context.Context, stream connect.ServerStream) (s s
 	}
 	c := qs.kinds.caller
 	r := new(queryv1.Query)
-	if err := stream.Receive(r); err != nil {
-		return s, receiveError(err)
+	if err := in.response.receive(stream, r, c.config); err != nil {
+		return s, err
 	}
 	if !slices.Contains(c.config.queried, r.GetKind()) {
 		return s, refuse(connect.CodeUnimplemented, "the gateway serves no queries of %.100q", r.GetKind())

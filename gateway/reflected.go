@@ -37,7 +37,8 @@ func (r reflection) serve(ctx context.Context, _ connect.Spec, stream connect.Se
 	sent := make(map[string]bool)
 	for {
 		request := new(reflectionv1.ReflectionRequest)
-		if err := stream.Receive(request); errors.Is(err, io.EOF) {
+		err := in.response.input.ReceiveNext(stream, request, r.kinds.caller.config.maxMessage)
+		if errors.Is(err, io.EOF) {
 			return nil
 		} else if err != nil {
 			return receiveError(err)

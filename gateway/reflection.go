@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"connectrpc.com/connect/v2/connectproto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	queryv1 "github.com/cajun-go/cajun/gen/cajun/query/v1"
+	"github.com/cajun-go/cajun/internal/base/input"
 )
 
 // reflectionTimeout is the timeout for loading the schemas for one reflection request.
@@ -34,11 +34,11 @@ func ownServices(kinds *kindServers) routes {
 		server.Register(admission())
 	}
 	own := routes{}
-	own.mount(server, c, connectproto.NewJSONCodec())
+	kinds.mount(own, server, input.NewBinaryCodec(nil), input.NewJSONCodec())
 	if len(c.queried) > 0 {
 		server = connect.NewServer(interceptors(c.logger, c.interceptors)...)
 		server.Register(queries{kinds}.methods()...)
-		own.mount(server, c, typedJSON{connectproto.NewJSONCodec()})
+		kinds.mount(own, server, input.NewBinaryCodec(nil), typedJSON{input.NewJSONCodec()})
 	}
 	return own
 }

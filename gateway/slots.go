@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/internal/base/input"
 )
 
 // noSlot begins the error of a request that gets no slot.
@@ -77,6 +79,10 @@ type place struct {
 	// share has a token for each slot of a socket. It is nil for an HTTP request.
 	share   chan struct{}
 	streams int64
+	// memory is that of the request or of the frame.
+	memory interface{ Keep(bytes int64) error }
+	// settle is nil, or tells a socket that its client was authorized.
+	settle func() error
 }
 
 // isCrowded reports whether the gateway has just refused a request, and the method of this one holds many slots. Its calls then wait
@@ -101,7 +107,26 @@ func (p *place) reserveStreams(n int) error {
 		return refuse(connect.CodeResourceExhausted, "%s: try again later, or use more gateways", noStream)
 	}
 	p.streams += int64(n)
-	return nil
+	return refusalOf(p.memory.Keep(int64(n) * streamBytes))
+}
+
+// streamBytes is the memory of an open stream or watch without its request.
+const streamBytes = 8 << 10
+
+// noteAuthorized is called before an authorized call runs. After an error, it must not run.
+func (p *place) noteAuthorized() error {
+	if p == nil || p.settle == nil {
+		return nil
+	}
+	return refusalOf(p.settle())
+}
+
+// refusalOf returns the refusal for an error of the budget, and nil for nil.
+func refusalOf(full error) error {
+	if full == nil {
+		return nil
+	}
+	return notExecuted(input.Refusal(full))
 }
 
 // releaseStream returns the room of a watch that has ended.

@@ -69,6 +69,7 @@ type socket struct {
 	slowWrite *time.Timer
 	pings     pings
 
+	socketMemory
 	lanes lanes
 	// share has a token for each of the gateway's slots that the socket holds.
 	share chan struct{}
@@ -148,6 +149,8 @@ func (h *handler) serveSocket(t *transfer, r *http.Request) {
 	s.conn.SetReadLimit(-1) // the reader has its own limit, with a clearer reason
 
 	s.ctx, s.end = context.WithCancelCause(r.Context())
+	s.takeMemory(t)
+	defer s.client.Close()
 	s.run()
 	releaseNode() // an interceptor that ignores its context must not keep the node from stopping
 	s.tasks.Wait()

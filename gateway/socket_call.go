@@ -14,6 +14,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/base/budget"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/view/schema"
@@ -29,16 +31,17 @@ type operation struct {
 	request *http.Request
 	// headers is the frame that has set them.
 	headers *headersFrame
-	// held is the frame's part of the gateway's frame memory.
-	held int64
+	// size is the length of the frame. charge is for the frame, the goroutine and the decoded request.
+	size   int64
+	charge budget.Charge
 
 	address address
 	ticket  *ticket
 	ctx     context.Context
 	cancel  context.CancelCauseFunc
 
-	// codec and codecCtx are set while the procedure runs.
-	codec      connect.Codec
+	// server and codecCtx are set while the procedure runs.
+	server     *kindServer
 	codecCtx   context.Context
 	isReceived bool
 	// reply is the member with the reply of a call.
@@ -47,12 +50,21 @@ type operation struct {
 	hasFailed bool
 }
 
-// start puts the operation into the lane of its actor, or refuses it. The reader calls it, so lanes have the order of the frames. An
-// error ends the socket.
-func (op *operation) start() error {
+// operationBytes is the memory of an operation without its input, which is mostly the stack of its goroutine.
+const operationBytes = 8 << 10
+
+// start puts the operation into the lane of its actor, or refuses it. The reader calls it, so lanes have the order of the frames. It
+// passes the refusal of a frame that it has skipped, or nil. An error ends the socket.
+func (op *operation) start(refusal error) error {
 	s := op.socket
 	op.ctx, op.cancel = context.WithCancelCause(s.ctx)
-	refusal := op.readAddress()
+	op.charge = s.client.NewCharge()
+	if refusal == nil {
+		refusal = op.readAddress()
+	}
+	if refusal == nil {
+		refusal = refusalOf(op.charge.Add(operationBytes + op.size + input.HeaderBytes(op.request.Header)))
+	}
 
 	s.mu.Lock()
 	isFull := len(s.open) >= maxOpenPerSocket
@@ -68,12 +80,14 @@ func (op *operation) start() error {
 	}
 
 	op.cancel(nil)
-	s.freeFrameBytes.Add(op.held)
+	op.charge.Release()
 	if isFull {
 		return closeWith(statusTooManyOpen, "more than %d calls, streams and watches are open: wait for replies, or use more sockets",
 			maxOpenPerSocket)
 	}
-	return s.write(op.failure(refusal))
+	last := op.failure(refusal)
+	*op.clientFrame = clientFrame{} // the client may not read for long
+	return s.write(last)
 }
 
 // readAddress sets the address. Calls need their key in the frame, because the reader cannot decode a request without waiting for its
@@ -107,7 +121,7 @@ func (op *operation) join() error {
 	if s.isRefusing {
 		return refuse(connect.CodeUnavailable, "the socket is closing: connect again, to any gateway")
 	}
-	if s.openBytes > 0 && s.openBytes+op.held > maxBytesPerSocket {
+	if s.openBytes > 0 && s.openBytes+op.size > maxBytesPerSocket {
 		return refuse(connect.CodeResourceExhausted, "%s, with over %d bytes: send less, or wait for replies", socketFull, maxBytesPerSocket)
 	}
 
@@ -122,7 +136,7 @@ func (op *operation) join() error {
 
 	s.running.enter()
 	s.open[op] = struct{}{}
-	s.openBytes += op.held
+	s.openBytes += op.size
 	if op.ID != 0 {
 		s.byID[op.ID] = op
 	}
@@ -141,7 +155,7 @@ func (op *operation) run(arrived time.Time) {
 		ctx, cancel = context.WithDeadline(ctx, arrived.Add(time.Duration(op.TimeoutMs)*time.Millisecond))
 		defer cancel()
 	}
-	room := &place{slots: &s.slots, method: op.Method, share: s.share}
+	room := &place{slots: &s.slots, method: op.Method, share: s.share, memory: &op.charge, settle: s.settle}
 	defer room.release() // after the write, so that slots also bound the replies in memory
 
 	last := op.serve(ctx, room)
@@ -153,10 +167,10 @@ func (op *operation) run(arrived time.Time) {
 	}
 
 	s.lanes.leave(op.ticket)
-	s.freeFrameBytes.Add(op.held)
+	op.charge.Release()
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.openBytes -= op.held
+	s.openBytes -= op.size
 	delete(s.open, op)
 	delete(s.byID, op.ID)
 }
@@ -258,7 +272,7 @@ func (op *operation) call(ctx context.Context, t *transfer, headers *recorded) [
 		}
 	}
 
-	op.codec = server.json
+	op.server = server
 	op.codecCtx = context.WithValue(ctx, inboundKey{}, in)
 	err = server.procedures.Call(op.codecCtx, op.address.procedure(), info, op)
 
@@ -356,11 +370,7 @@ func (op *operation) Receive(to any) error {
 	if request == nil {
 		request = []byte("{}")
 	}
-	err := op.codec.UnmarshalRead(op.codecCtx, bytes.NewReader(request), to)
-	if err != nil {
-		return connect.Errorf(connect.CodeInvalidArgument, "unmarshal message: %v", err)
-	}
-	return nil
+	return op.server.decode(&op.charge, request, false, to)
 }
 
 // SendHeaders does nothing, because frames have no headers.
@@ -374,7 +384,7 @@ func (op *operation) Send(m any) error {
 	}
 
 	member := bytes.NewBufferString(`,"reply":`)
-	err := op.codec.MarshalWrite(op.codecCtx, member, m)
+	err := op.server.json.MarshalWrite(op.codecCtx, member, m)
 	switch {
 	case err != nil:
 		return err

@@ -14,7 +14,9 @@ import (
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
+	"github.com/cajun-go/cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // This file has the JSON of a socket's frames.
@@ -34,8 +36,9 @@ const maxFrameID = 1<<53 - 1
 
 // clientFrame is a frame from a client.
 type clientFrame struct {
-	Type    string            `json:"type"`
-	Headers map[string]string `json:"headers"`
+	Type string `json:"type"`
+	// Headers is decoded only in a headers frame, which has a lower limit.
+	Headers json.RawMessage `json:"headers"`
 	// ID is 0 in a call whose client wants no reply. SentID tells that from a client that counts from 0, and would wait for ever.
 	ID      uint64          `json:"-"`
 	SentID  *uint64         `json:"id"`
@@ -99,6 +102,14 @@ func parseFrame(data []byte) (*clientFrame, error) {
 	return f, f.check()
 }
 
+// parseHeaders decodes the field headers, which may be missing.
+func parseHeaders(text json.RawMessage) (headers map[string]string, err error) {
+	if text != nil && json.Unmarshal(text, &headers) != nil {
+		return nil, errors.New("the field headers must be an object with a string for each header")
+	}
+	return headers, nil
+}
+
 // jsonTypeOf describes the JSON that fits a field of a frame.
 func jsonTypeOf(field reflect.Type) string {
 	switch field.Kind() {
@@ -106,17 +117,19 @@ func jsonTypeOf(field reflect.Type) string {
 		return "a positive integer"
 	case reflect.Bool:
 		return "true or false"
-	case reflect.Map:
-		return "an object"
 	default:
 		return "a string"
 	}
 }
 
+func (f *clientFrame) isOperation() bool {
+	return f.Type == typeCall || f.Type == typeStream || f.Type == typeWatch
+}
+
 // check returns an error if the fields do not fit the type.
 func (f *clientFrame) check() error {
 	isCall := f.Type == typeCall || f.Type == typeStream
-	isOperation := isCall || f.Type == typeWatch
+	isOperation := f.isOperation()
 	mayLackID := f.Type == typeCall || f.Type == typeHeaders || f.Type == typeClose
 	needsID := !mayLackID || f.SentID != nil
 
@@ -125,7 +138,7 @@ func (f *clientFrame) check() error {
 		return fmt.Errorf("the type %.20q is unknown: send headers, call, stream, watch, cancel or close", f.Type)
 	case f.ID > maxFrameID, f.ID == 0 && needsID:
 		return fmt.Errorf("a %s frame needs an id from 1 to 2^53-1", f.Type)
-	case f.Type != typeHeaders && f.Headers != nil:
+	case f.Type != typeHeaders && f.Headers != nil && string(f.Headers) != "null":
 		return errors.New("only a headers frame has headers")
 	case !isOperation && (f.Method != "" || f.Key != "" || f.Request != nil):
 		return fmt.Errorf("a %s frame has no method, key or request", f.Type)
@@ -138,7 +151,7 @@ func (f *clientFrame) check() error {
 }
 
 // answer returns the frame for an operation with these further members, each of which begins with a comma. Without an ID, the frame
-// names the method and the key.
+// names the method and the key, which it cuts if they are too long to be valid.
 func (f *clientFrame) answer(members ...[]byte) []byte {
 	size := len(`{"id":9007199254740991}`)
 	for _, m := range members {
@@ -149,8 +162,8 @@ func (f *clientFrame) answer(members ...[]byte) []byte {
 	if f.ID != 0 {
 		out = strconv.AppendUint(append(out, `{"id":`...), f.ID, 10)
 	} else {
-		method, _ := json.Marshal(f.Method) // strings always have JSON
-		key, _ := json.Marshal(f.Key)
+		method, _ := json.Marshal(rpc.CutText(f.Method, cajun.MaxKey)) // strings always have JSON
+		key, _ := json.Marshal(rpc.CutText(string(f.Key), cajun.MaxKey))
 		out = fmt.Appendf(out, `{"method":%s,"key":%s`, method, key)
 	}
 	for _, m := range members {

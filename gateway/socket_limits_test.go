@@ -68,19 +68,12 @@ func TestSocketBounds(t *testing.T) {
 			const look = `{"type":"call","id":1,"method":"desk.v1.Desk/Look","key":"a"}`
 			s := server.open(t).greet()
 			s.send(look + strings.Repeat(" ", 5000-len(look))).want(`1 {"desk":"a"} last`)
-			s.send(strings.Repeat(" ", 5001)).wantClose(1009, "5000 bytes")
+			s.send(strings.Repeat(" ", 5001)).wantClose(1009, "5000 bytes") // nobody could get its error
 		},
 		"header size": func(t *testing.T, _ *office, server *pipeServer) {
 			large := `{"type":"headers"}` + strings.Repeat(" ", 500)
 			server.open(t).send(large).wantClose(1009, "500 bytes")
 			server.open(t).greet().send(large).wantClose(1009, "500 bytes")
-		},
-		"memory": func(t *testing.T, o *office, _ *pipeServer) {
-			o.block()
-			h := socketHandler(o.Node(0))
-			gateway.FillFrameMemory(h, 150)
-			s := servePipes(t, h).open(t).greet().desk("call", 1, "Try", "a", blocking)
-			s.desk("call", 2, "Try", "a", blocking).wantClose(1013, "too many frames")
 		},
 		"hidden Hijack": func(t *testing.T, o *office, _ *pipeServer) {
 			h := socketHandler(o.Node(0))
@@ -286,7 +279,7 @@ func TestSocketSurvivesMutatedFrames(t *testing.T) {
 
 		time.Sleep(time.Minute)
 		synctest.Wait()
-		if held := gateway.FrameBytes(h); held != 0 || survivors < 20 || survivors > 280 {
+		if held := heldInput(o.Node(0)); held != 0 || survivors < 20 || survivors > 280 {
 			t.Errorf("the gateway holds %d bytes, and %d of 300 sockets have survived", held, survivors)
 		}
 	})

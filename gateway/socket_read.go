@@ -2,13 +2,17 @@ package gateway
 
 import (
 	"context"
+	"encoding/json"
 	"io"
 	"math"
 	"net/http"
-	"slices"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"github.com/coder/websocket"
+
+	"github.com/cajun-go/cajun/internal/base/budget"
+	"github.com/cajun-go/cajun/internal/base/input"
 )
 
 // This file reads the frames of a socket. The reader never waits for an actor, so a slow actor does not delay the frames for others.
@@ -16,17 +20,9 @@ import (
 const (
 	// smallFrame is the size of the buffer that a socket keeps, in bytes.
 	smallFrame = 1 << 10
-	// minFrameMemory is the lowest bound for the frames that a gateway holds, in bytes.
-	minFrameMemory = 64 << 20
+	// parseCopies is how often parseFrame copies a frame: into a buffer that can be twice as large, and into the result.
+	parseCopies = 3
 )
-
-// frameMemory returns how many bytes of frames a gateway may hold: as many as of the bodies of its HTTP requests.
-func frameMemory(c *config) int64 {
-	if int64(c.maxRequests) > math.MaxInt64/int64(c.maxMessage) {
-		return math.MaxInt64
-	}
-	return max(int64(c.maxRequests)*int64(c.maxMessage), minFrameMemory)
-}
 
 // frameReader is the state of the goroutine that reads a socket.
 type frameReader struct {
@@ -36,32 +32,30 @@ type frameReader struct {
 	headers *headersFrame
 	lastID  uint64
 	buffer  []byte
-	// held is the part of the gateway's frame memory that the current frame has taken.
-	held int64
+	// frameCharge is for a frame that is larger than buffer, until it is parsed. headersCharge is for request.
+	frameCharge, headersCharge budget.Charge
 	// slowRead runs from the first byte of a frame to its last.
 	slowRead *time.Timer
 }
 
 // readFrames handles frames until the socket ends.
 func (s *socket) readFrames() {
-	r := &frameReader{socket: s, buffer: make([]byte, 0, smallFrame)}
+	r := &frameReader{socket: s, buffer: make([]byte, 0, smallFrame), frameCharge: s.client.NewCharge(), headersCharge: s.client.NewCharge()}
 	r.slowRead = time.AfterFunc(s.config.transferTimeout, func() {
 		s.end(closeWith(statusTooSlow, "a frame took longer than %v to arrive: send smaller frames", s.config.transferTimeout))
 	})
 	r.slowRead.Stop()
 
 	for s.ctx.Err() == nil {
-		data, err := r.read()
+		f, err := r.next()
+		r.frameCharge.Release()
 		if hasLeft(err) {
-			s.freeFrameBytes.Add(r.held)
 			close(s.left)
 			return
 		}
 		if err == nil {
-			err = r.handle(data)
+			err = r.handle(f)
 		}
-		s.freeFrameBytes.Add(r.held)
-		r.held = 0
 		if _, isOwn := err.(websocket.CloseError); isOwn {
 			s.end(err)
 		} else if err != nil {
@@ -82,14 +76,21 @@ func hasLeft(err error) bool {
 	return false
 }
 
-// read returns the next frame, which is valid until the next call.
-func (r *frameReader) read() ([]byte, error) {
+// received is a frame from the client. If it has a refusal, it was skipped, and lacks its request.
+type received struct {
+	*clientFrame
+	size    int
+	refusal error
+}
+
+// next reads and parses a frame.
+func (r *frameReader) next() (received, error) {
 	kind, from, err := r.conn.Reader(context.Background()) // run ends this read, by closing the connection
 	if err != nil {
-		return nil, err
+		return received{}, err
 	}
 	if kind != websocket.MessageText {
-		return nil, closeWith(websocket.StatusUnsupportedData, "binary frames are not supported: send JSON in text frames")
+		return received{}, closeWith(websocket.StatusUnsupportedData, "binary frames are not supported: send JSON in text frames")
 	}
 
 	r.slowRead.Reset(r.config.transferTimeout)
@@ -98,35 +99,81 @@ func (r *frameReader) read() ([]byte, error) {
 	if r.request == nil {
 		limit = r.config.maxHeader
 	}
-	data := r.buffer
-	for {
-		data = slices.Grow(data, 1)
+	data, isComplete, err := r.read(from, limit)
+	if err == nil && len(data) > smallFrame {
+		err = r.frameCharge.Add(parseCopies * int64(len(data)))
+	}
+
+	switch full := input.Refusal(err); {
+	case len(data) > limit:
+		const text = "a frame has more than %d bytes: send less, or raise the gateway's limit"
+		return r.skip(data, from, isComplete, refuse(connect.CodeResourceExhausted, text, limit), closeWith(websocket.StatusMessageTooBig, text, limit))
+	case full != nil:
+		return r.skip(data, from, isComplete, notExecuted(full), closeWith(websocket.StatusTryAgainLater, noMemoryText))
+	case err != nil:
+		return received{}, err
+	case isTooDeep(data):
+		return r.skip(data, from, isComplete, refuse(connect.CodeInvalidArgument, "unmarshal message: %v", input.ErrTooDeep),
+			closeWith(statusInvalidFrame, "invalid frame: it has more than %d levels", input.MaxJSONDepth))
+	}
+
+	f, err := parseFrame(data)
+	if err != nil {
+		return received{}, closeWith(statusInvalidFrame, "invalid frame: %v", err)
+	}
+	return received{clientFrame: f, size: len(data)}, nil
+}
+
+// read reads a frame, until it has more than limit bytes or the budget refuses it. The bytes are valid until the next call.
+func (r *frameReader) read(from io.Reader, limit int) (data []byte, isComplete bool, err error) {
+	data = r.buffer
+	for len(data) <= limit {
+		data, err = input.Grow(&r.frameCharge, data, min(limit, math.MaxInt-1)+1)
+		if err != nil {
+			return data, false, err
+		}
 		n, err := from.Read(data[len(data):cap(data)])
 		data = data[:len(data)+n]
-		r.held += int64(n)
-		free := r.freeFrameBytes.Add(-int64(n))
-
-		switch {
-		case len(data) > limit:
-			return nil, closeWith(websocket.StatusMessageTooBig, "a frame has more than %d bytes: send less, or raise the gateway's limit", limit)
-		case free < 0:
-			return nil, closeWith(websocket.StatusTryAgainLater, "the gateway holds too many frames: connect again later")
-		case err == io.EOF:
-			return data, nil
-		case err != nil:
-			return nil, err
+		if err == io.EOF {
+			return data, true, nil
+		}
+		if err != nil {
+			return data, false, err
 		}
 	}
+	return data, false, nil
+}
+
+// skip reads the rest of a frame without keeping its request, so that only its operation fails. If it is no operation, the error is end.
+func (r *frameReader) skip(data []byte, from io.Reader, isComplete bool, refusal, end error) (received, error) {
+	if r.request == nil {
+		return received{}, end
+	}
+
+	var o outline
+	o.add(data)
+	r.frameCharge.Release()
+	for !isComplete && !o.isTooLong() {
+		n, err := from.Read(r.buffer[:smallFrame])
+		o.add(r.buffer[:n])
+		isComplete = err == io.EOF
+		if err != nil && !isComplete {
+			return received{}, err
+		}
+	}
+
+	f, err := parseFrame(o.text)
+	if err != nil || o.isTooLong() || !f.isOperation() {
+		return received{}, end
+	}
+	return received{clientFrame: f, refusal: refusal}, nil
 }
 
 // handle starts what a frame asks for. An error ends the socket.
-func (r *frameReader) handle(data []byte) error {
-	f, err := parseFrame(data)
+func (r *frameReader) handle(f received) error {
 	switch {
-	case err != nil:
-		return closeWith(statusInvalidFrame, "invalid frame: %v", err)
 	case f.Type == typeHeaders:
-		return r.setHeaders(f.Headers, len(data))
+		return r.setHeaders(f.Headers, f.size)
 	case r.request == nil:
 		return closeWith(statusInvalidFrame, `invalid frame: send {"type":"headers"} first`)
 	case f.Type == typeClose:
@@ -141,20 +188,28 @@ func (r *frameReader) handle(data []byte) error {
 
 	r.lastID = max(r.lastID, f.ID)
 	r.hasFrames.Store(true)
-	op := &operation{clientFrame: f, socket: r.socket, request: r.request, headers: r.headers, held: r.held}
-	r.held = 0
-	return op.start()
+	op := &operation{clientFrame: f.clientFrame, socket: r.socket, request: r.request, headers: r.headers, size: int64(f.size)}
+	return op.start(f.refusal)
 }
 
 // setHeaders sets the headers of all later frames. It answers the first headers frame with a heartbeat.
-func (r *frameReader) setHeaders(headers map[string]string, size int) error {
+func (r *frameReader) setHeaders(text json.RawMessage, size int) error {
 	if size > r.config.maxHeader {
 		return closeWith(websocket.StatusMessageTooBig, "a headers frame has more than %d bytes: send less, or raise the gateway's limit",
 			r.config.maxHeader)
 	}
+	headers, err := parseHeaders(text)
+	if err != nil {
+		return closeWith(statusInvalidFrame, "invalid frame: %v", err)
+	}
 	request, err := withFrameHeaders(r.config, r.handshake, headers)
 	if err != nil {
 		return closeWith(websocket.StatusPolicyViolation, "%v", err)
+	}
+
+	r.headersCharge.Release()
+	if r.headersCharge.Keep(input.HeaderBytes(request.Header)) != nil {
+		return closeWith(websocket.StatusTryAgainLater, noMemoryText)
 	}
 
 	isFirst := r.request == nil

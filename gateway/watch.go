@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/base/budget"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/view/schema"
@@ -51,6 +52,8 @@ type watch struct {
 	beginAt  time.Time
 	failures int
 	isEnded  bool
+	// charge is for the decoded request, which the reader keeps.
+	charge budget.Charge
 	// These describe the calls of the reader. request is encoded.
 	server             *kindServer
 	target             *schema.Method
@@ -64,8 +67,9 @@ type watch struct {
 func newWatch(s *watchStream, asked *watchv1.Watch) *watch {
 	w := &watch{stream: s}
 	if err := w.read(asked); err != nil {
-		return &watch{stream: s, invalid: err}
+		w = &watch{stream: s, invalid: err}
 	}
+	w.charge = s.client.NewCharge()
 	return w
 }
 
@@ -108,11 +112,11 @@ func (w *watch) begin(ctx context.Context) *update {
 	w.server = server
 	w.target = target
 	if w.tag.isAdvanced && !w.keyed { // the next request of a log need not repeat the key
-		if first := target.NewRequest(false); w.decodeFirst(ctx, first) == nil {
+		if first := target.NewRequest(false); w.decodeFirst(&w.charge, first) == nil {
 			w.key, w.keyed = target.Key(first)
 		}
 	}
-	if p := w.pass(ctx, w.startReader); p.err != nil {
+	if p := w.pass(ctx, &w.charge, w.startReader); p.err != nil {
 		return w.fail(p.err)
 	}
 	return nil
@@ -120,6 +124,9 @@ func (w *watch) begin(ctx context.Context) *update {
 
 // startReader is the end of the route of a watch that begins. The interceptors see no reply.
 func (w *watch) startReader(ctx context.Context, key string, req proto.Message, _ connect.ServerStream) error {
+	if err := refusalOf(w.charge.Keep(0)); err != nil {
+		return err
+	}
 	read, err := w.target.ReadOf(w.stream.node, key, req)
 	if err != nil {
 		return publicError(err)
@@ -145,7 +152,7 @@ func (w *watch) startReader(ctx context.Context, key string, req proto.Message, 
 		w.tag.next = w.request // in the same form as for all other readers of the feed
 	case !w.tag.isAdvanced:
 		first := w.target.NewRequest(false) // without the changes of the interceptors
-		_ = w.decodeFirst(ctx, first)       // the route has done the same
+		_ = w.decodeFirst(nil, first)       // the route has done the same, and has charged it
 		encoded, _ = encodeBinary(first)
 		w.tag.next = string(encoded)
 	}
@@ -158,6 +165,7 @@ func (w *watch) stop() {
 		w.reader.Close()
 		w.reader = nil
 	}
+	w.charge.Release()
 	w.beginAt = time.Time{}
 	w.failures++
 	if w.failures > 1 {
@@ -230,7 +238,9 @@ func (w *watch) passResult(ctx context.Context, result *dispatch.Update) (u *upd
 	ctx, cancel := context.WithTimeout(ctx, routeTimeout)
 	defer cancel()
 	isSamePrincipal := true
-	p := w.pass(ctx, func(ctx context.Context, _ string, _ proto.Message, stream connect.ServerStream) error {
+	charge := w.stream.client.NewCharge()
+	defer charge.Release()
+	p := w.pass(ctx, &charge, func(ctx context.Context, _ string, _ proto.Message, stream connect.ServerStream) error {
 		isSamePrincipal = dispatch.Principal(ctx) == w.principal
 		switch {
 		case !isSamePrincipal:

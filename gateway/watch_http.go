@@ -13,10 +13,10 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
-	"connectrpc.com/connect/v2/connectproto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/base/input"
 )
 
 // This file has the two ways to watch over HTTP: WatchService and server-sent events.
@@ -33,7 +33,7 @@ func (h *handler) mountWatches() {
 	server := connect.NewServer(interceptors(h.config.logger, nil)...)
 	server.Register(connect.Method{Spec: specOf(string(service.FullName()), service.Methods().Get(0)), Handler: h.serveWatches})
 	connecthttp.Mount(h.own, server, connecthttp.WithReadMaxBytes(h.config.maxMessage), connecthttp.WithCompressMinBytes(math.MaxInt),
-		connecthttp.WithCodecs(batchCodec{connectproto.NewBinaryCodec()}, batchCodec{connectproto.NewJSONCodec()}))
+		connecthttp.WithCodecs(batchCodec{input.NewBinaryCodec(nil)}, batchCodec{input.NewJSONCodec()}), connecthttp.WithCompressors(h.kinds.gzip))
 	h.describer = newDescriber()
 }
 
@@ -44,8 +44,8 @@ func (h *handler) serveWatches(ctx context.Context, _ connect.Spec, stream conne
 		return err
 	}
 	req := new(watchv1.WatchRequest)
-	if err := stream.Receive(req); err != nil {
-		return receiveError(err)
+	if err := in.response.receive(stream, req, h.config); err != nil {
+		return err
 	}
 	s := &watchStream{handler: h, request: in.request, transfer: in.response.transfer, format: formatJSON,
 		send: func(b *batch) error { return in.response.afterSend(stream.Send(b)) }}

@@ -8,12 +8,12 @@ import (
 	"io"
 	"net/http"
 	"slices"
-	"strings"
 	"time"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/base/budget"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
@@ -30,6 +30,8 @@ type pass struct {
 	watch *watch
 	ctx   context.Context
 	end   routeEnd
+	// charge is for the decoded request.
+	charge *budget.Charge
 
 	isReceived bool
 	// isAccepted is true if the interceptors and the authorizer have let the call through. It is false only with an error.
@@ -40,9 +42,9 @@ type pass struct {
 	err error
 }
 
-// pass makes a call along the route.
-func (w *watch) pass(ctx context.Context, end routeEnd) *pass {
-	p := &pass{watch: w, end: end}
+// pass makes a call along the route. It adds the decoded request to a charge.
+func (w *watch) pass(ctx context.Context, charge *budget.Charge, end routeEnd) *pass {
+	p := &pass{watch: w, end: end, charge: charge}
 	s := w.stream
 	in := &inbound{address: w.address, request: s.request, detour: Detour{Via: ViaWatch}, pass: p, noCallStatus: s.config.noCallStatus,
 		response: &response{transfer: &transfer{ResponseWriter: &recorded{header: make(http.Header)}}}}
@@ -81,25 +83,21 @@ func (p *pass) Receive(to any) error {
 	p.isReceived = true
 	w := p.watch
 	if !w.tag.isAdvanced {
-		return w.decodeFirst(p.ctx, to)
+		return w.decodeFirst(p.charge, to)
 	}
-	if err := w.stream.binary.UnmarshalRead(p.ctx, strings.NewReader(w.tag.next), to); err != nil {
+	err := w.server.decode(p.charge, []byte(w.tag.next), true, to)
+	if connect.CodeOf(err) == connect.CodeInvalidArgument {
 		return invalidTag()
 	}
-	return nil
+	return err
 }
 
 // decodeFirst decodes the first request of the watch.
-func (w *watch) decodeFirst(ctx context.Context, to any) (err error) {
+func (w *watch) decodeFirst(charge *budget.Charge, to any) error {
 	if w.isBinary {
-		err = w.stream.binary.UnmarshalRead(ctx, strings.NewReader(w.first), to)
-	} else {
-		err = w.server.json.UnmarshalRead(ctx, strings.NewReader(cmp.Or(w.first, "{}")), to)
+		return w.server.decode(charge, []byte(w.first), true, to)
 	}
-	if err != nil {
-		return connect.Errorf(connect.CodeInvalidArgument, "unmarshal message: %v", err)
-	}
-	return nil
+	return w.server.decode(charge, []byte(cmp.Or(w.first, "{}")), false, to)
 }
 
 // SendHeaders does nothing, because a result has no headers.

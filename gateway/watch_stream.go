@@ -10,6 +10,7 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
+	"github.com/cajun-go/cajun/internal/base/budget"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -37,6 +38,8 @@ type watchStream struct {
 	format format
 	binary *connectproto.BinaryCodec
 	send   func(*batch) error
+	// client has the charges of the watches.
+	client *budget.Client
 
 	watches []*watch
 	// bell rings when a watch may have a result, or may begin.
@@ -59,6 +62,7 @@ func (s *watchStream) open(asked []*watchv1.Watch) error {
 		return err
 	}
 	s.transfer.becomeStream()
+	s.client = s.budget.NewClient(nil)
 	s.bell, s.binary = sleep.NewBell(), connectproto.NewBinaryCodec()
 	for _, a := range asked {
 		s.watches = append(s.watches, newWatch(s, a))

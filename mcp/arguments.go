@@ -16,7 +16,9 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
+	"github.com/cajun-go/cajun/internal/base/budget"
 	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/input"
 )
 
 // arguments is what a model has passed to a tool.
@@ -29,7 +31,7 @@ type arguments struct {
 }
 
 // parse reads the arguments of a call. It accepts what describe allows, and all else that protobuf's JSON allows.
-func (s *signature) parse(text json.RawMessage) (a arguments, err error) {
+func (s *signature) parse(charge *budget.Charge, text json.RawMessage) (a arguments, err error) {
 	all, err := decodeObject(text)
 	if err != nil {
 		return a, err
@@ -59,7 +61,7 @@ func (s *signature) parse(text json.RawMessage) (a arguments, err error) {
 	}
 	a.request, _ = json.Marshal(request) // it was JSON before
 	m := dynamicpb.NewMessage(s.method.Input())
-	if err := (protojson.UnmarshalOptions{Resolver: s.types}).Unmarshal(a.request, m); err != nil {
+	if err := input.UnmarshalJSON(charge, protojson.UnmarshalOptions{Resolver: s.types}, a.request, m); err != nil {
 		return a, err
 	}
 	isPassed := func(name string) bool { return all[name] != nil }

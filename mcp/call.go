@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -37,9 +38,12 @@ type toolCall struct {
 func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToolResult, error) {
 	e := ctx.Value(messageKey{}).(*message)
 	e.isAsking = false
-	a, err := t.signature.parse(r.Params.Arguments)
+	a, err := t.signature.parse(input.ChargeOf(e.Context()), r.Params.Arguments)
+	if refusal := input.Refusal(err); refusal != nil {
+		return failed("Nothing has changed: %s.", refusal.Message()), nil
+	}
 	if err != nil {
-		return failed("Nothing has changed, because the arguments are invalid: %v", err), nil
+		return failed("Nothing has changed, because the arguments are invalid: %.4000v", err), nil
 	}
 	c := &toolCall{tool: t, arguments: a, exchange: e.exchange}
 	c.asksUser = !t.asksOperators && canAsk(r) && (e.hasSession || r.ProtocolVersion() >= sessionless)

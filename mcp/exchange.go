@@ -3,6 +3,8 @@ package mcp
 import (
 	"net/http"
 	"sync/atomic"
+
+	"github.com/cajun-go/cajun/internal/base/budget"
 )
 
 // exchange is an HTTP request. refusal is not nil if its client may not list tools.
@@ -11,6 +13,8 @@ type exchange struct {
 	refusal    error
 	principal  string
 	hasSession bool
+	// memory is for a session that the request may begin. The session takes it.
+	memory atomic.Pointer[budget.Client]
 	// needsLogin is set if a tool was refused, because the client has not logged in.
 	needsLogin atomic.Bool
 }
@@ -22,3 +26,10 @@ type message struct {
 }
 
 type messageKey struct{}
+
+// releaseMemory returns the memory for a session, unless one has begun.
+func (e *exchange) releaseMemory() {
+	if unused := e.memory.Swap(nil); unused != nil {
+		unused.Close()
+	}
+}

@@ -29,6 +29,6 @@ func Describe(methods []protoreflect.MethodDescriptor, types column.Types, comme
 
 // Parse returns the request of a call, and the names of the other arguments.
 func (d Described) Parse(text []byte) (request []byte, others []string, err error) {
-	a, err := d.signature.parse(text)
+	a, err := d.signature.parse(nil, text)
 	return a.request, []string{d.signature.keyArgument, d.signature.repeatArgument}, err
 }

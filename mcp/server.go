@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
 	"strconv"
@@ -76,12 +75,12 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, e.refusal.Error(), http.StatusUnauthorized)
 		return
 	}
-	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, int64(s.MaxMessage())))
-	if err != nil {
-		http.Error(w, fmt.Sprintf("the request has more than %d bytes, or came too slowly", s.MaxMessage()), http.StatusRequestEntityTooLarge)
+	body, ok := s.readBody(w, r)
+	if !ok {
 		return
 	}
 	r.Body = io.NopCloser(bytes.NewReader(body))
+	defer e.releaseMemory()
 	if status, why := s.route(e, body); why != nil {
 		http.Error(w, why.Error(), status)
 		return
@@ -120,7 +119,7 @@ func (s *server) route(e *exchange, body []byte) (status int, why error) {
 		return statusOf(e.refusal), e.refusal
 	case id == "" && (m.Method != "initialize" || m.Params.Capabilities.Elicitation == nil || s.asksOperators):
 	case id == "" && e.refusal == nil:
-		e.hasSession = s.sessions.makeRoom(e.principal)
+		e.hasSession = s.sessions.makeRoom(e.principal) && s.sessions.charge(e)
 	case id == "" && statusOf(e.refusal) == http.StatusForbidden: // it may still call tools
 	case id == "":
 		return statusOf(e.refusal), e.refusal // without a session, the client could not ask its user after the fault has ended
@@ -164,7 +163,7 @@ func (s *server) findExchange(next sdk.MethodHandler) sdk.MethodHandler {
 		e := &message{exchange: found.(*exchange)}
 		switch {
 		case method == "initialize" && e.hasSession:
-			s.sessions.bind(r.GetSession().ID(), e.principal)
+			s.sessions.bind(r.GetSession().ID(), e.exchange)
 		case method == "tools/list" && e.refusal != nil: // in a batch
 			return nil, e.refusal
 		}

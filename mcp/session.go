@@ -3,7 +3,6 @@ package mcp
 import (
 	"cmp"
 	"crypto/rand"
-	"maps"
 	"strings"
 	"sync"
 	"time"
@@ -12,7 +11,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 
+	"github.com/cajun-go/cajun/internal/base/budget"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 const (
@@ -39,6 +41,7 @@ type session struct {
 	principal string
 	requests  int
 	used      uint64
+	memory    *budget.Client
 }
 
 func (s *sessions) newID() string { return s.node.ID() + "." + s.gateway + "." + rand.Text() }
@@ -53,8 +56,30 @@ func (s *sessions) running() map[string]*sdk.ServerSession {
 			all[id] = session
 		}
 	}
-	maps.DeleteFunc(s.byID, func(id string, _ *session) bool { return all[id] == nil })
+	for id := range s.byID {
+		if all[id] == nil {
+			s.forget(id)
+		}
+	}
 	return all
+}
+
+func (s *sessions) forget(id string) {
+	invariant.Held(&s.mu)
+
+	if memory := s.byID[id].memory; memory != nil {
+		memory.Close()
+	}
+	delete(s.byID, id)
+}
+
+// charge reports whether the node has memory for a session, which keeps the request that begins it.
+func (s *sessions) charge(e *exchange) bool {
+	bytes := input.RequestOf(e.Context()).Held()
+	memory := engine.InputOf(s.node.Runtime()).NewClient(nil)
+	e.memory.Store(memory)
+	charge := memory.NewCharge()
+	return bytes <= budget.Small && charge.Keep(bytes) == nil
 }
 
 // makeRoom reports whether a principal may begin a session. It ends others if there are too many, because clients often leave without
@@ -92,17 +117,19 @@ func (s *sessions) takeSpare(principal string) (spare *sdk.ServerSession, isFull
 		}
 	}
 	if spare != nil {
-		delete(s.byID, spare.ID())
+		s.forget(spare.ID())
 	}
 	return spare, true
 }
 
-// bind gives a new session to a principal.
-func (s *sessions) bind(id, principal string) {
+// bind gives a new session to the principal of its first request.
+func (s *sessions) bind(id string, e *exchange) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.uses++
-	s.byID[id] = &session{principal: principal, used: s.uses}
+	if s.byID[id] == nil {
+		s.byID[id] = &session{principal: e.principal, used: s.uses, memory: e.memory.Swap(nil)}
+	}
 }
 
 // enter reports whether a principal has a running session with this ID here. makeRoom then spares it until leave.

@@ -22,6 +22,7 @@ import (
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -91,7 +92,11 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 	if err != nil {
 		return nil, err
 	}
-	if err := (protojson.UnmarshalOptions{Resolver: c.Kind.Types()}).Unmarshal([]byte(cmp.Or(r.GetRequestJson(), "{}")), c.Request); err != nil {
+	err = input.UnmarshalJSON(input.ChargeOf(ctx), protojson.UnmarshalOptions{Resolver: c.Kind.Types()}, []byte(cmp.Or(r.GetRequestJson(), "{}")), c.Request)
+	if refusal := input.Refusal(err); refusal != nil {
+		return nil, rpc.Refuse(refusal.Code(), "%s", refusal.Message()).Err()
+	}
+	if err != nil {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the call was not made, because the request is invalid: %v; write it like %s", err,
 			template(c.Method.Descriptor().Input(), c.Method.KeyField(), nil)).Err()
 	}

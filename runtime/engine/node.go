@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/actor"
+	"github.com/cajun-go/cajun/internal/base/budget"
 	"github.com/cajun-go/cajun/internal/base/goroutines"
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/base/stall"
@@ -55,6 +56,7 @@ type Parts struct {
 	metrics  *telemetry.Recorder // nil without metrics
 	tracer   *telemetry.Tracer   // nil without traces
 	stalled  stall.Board
+	input    *budget.Budget
 	// The parts below are nil until the node has joined the cluster.
 	firstEndpoint *peer.Endpoint // peers has the present one
 	peers         *peer.Peers

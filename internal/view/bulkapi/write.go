@@ -14,6 +14,8 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/budget"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -237,7 +239,14 @@ func (s *Service) method(ctx context.Context, kindName, name string) (*schema.Me
 
 func (s *Service) call(ctx context.Context, m *schema.Method, c *adminv1.KeyedCall) *adminv1.KeyedCallResult {
 	request := m.NewRequest(true)
-	if err := proto.Unmarshal(c.GetRequest(), request); err != nil {
+	charge := input.NewCharge(ctx)
+	defer charge.Release()
+	err := input.UnmarshalBinary(charge, nil, c.GetRequest(), m.Descriptor().Input(), request)
+	if errors.Is(err, budget.ErrFull) {
+		return &adminv1.KeyedCallResult{Failure: &adminv1.BulkFailure{Code: uint32(connect.CodeResourceExhausted),
+			Message: input.Refusal(err).Message(), IsTransient: true}}
+	}
+	if err != nil {
 		return &adminv1.KeyedCallResult{Failure: failureOf(invalid("the request cannot be read: %v", err), false)}
 	}
 	isAnswer := false

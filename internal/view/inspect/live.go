@@ -19,6 +19,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/input"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
@@ -122,7 +123,11 @@ func (l Live) newWatch(ctx context.Context, r *adminv1.WatchCallRequest) (w *wat
 		return nil, read, connect.Errorf(connect.CodeNotFound, "%s has no method %.60q", r.GetKind(), r.GetMethod())
 	}
 	request := method.NewRequest(false)
-	if err := (protojson.UnmarshalOptions{Resolver: kind.Types()}).Unmarshal([]byte(cmp.Or(r.GetRequestJson(), "{}")), request); err != nil {
+	err = input.UnmarshalJSON(input.ChargeOf(ctx), protojson.UnmarshalOptions{Resolver: kind.Types()}, []byte(cmp.Or(r.GetRequestJson(), "{}")), request)
+	if refusal := input.Refusal(err); refusal != nil {
+		return nil, read, refusal
+	}
+	if err != nil {
 		return nil, read, connect.Errorf(connect.CodeInvalidArgument, "nothing is watched, because the request is invalid: %v", err)
 	}
 	scope := sha256.Sum256(fmt.Appendf(nil, "watch %q %q %q %q", r.GetKind(), r.GetKey(), r.GetMethod(), r.GetRequestJson()))

@@ -75,6 +75,17 @@ type foundType struct {
 // Schema returns the types of the kind's schema. It is nil if this program describes the kind.
 func (t *Types) Schema() *dynamicpb.Types { return t.schema }
 
+// AtHand returns the types for which no other node has to be asked.
+func (t *Types) AtHand() interface {
+	protoregistry.MessageTypeResolver
+	protoregistry.ExtensionTypeResolver
+} {
+	if t.schema != nil {
+		return t.schema
+	}
+	return protoregistry.GlobalTypes
+}
+
 // FindMessageByName implements protoregistry.MessageTypeResolver.
 func (t *Types) FindMessageByName(name protoreflect.FullName) (protoreflect.MessageType, error) {
 	if t.schema != nil {

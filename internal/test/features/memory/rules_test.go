@@ -274,11 +274,9 @@ func TestTwoNodesInOneProcess(t *testing.T) {
 
 // TestWrongLimits checks the values that WithMemoryLimit refuses.
 func TestWrongLimits(t *testing.T) {
-	for want, option := range map[string]cajun.Option{"a number of bytes": cajun.WithMemoryLimit(512),
-		"has no effect": cajun.Options(cajun.WithMemoryLimit(512*mib), cajun.WithClientOnly())} {
-		if _, err := cajun.Start(t.Context(), option); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want an error with %q", err, want)
-		}
+	const want = "a number of bytes"
+	if _, err := cajun.Start(t.Context(), cajun.WithMemoryLimit(512)); err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want an error with %q", err, want)
 	}
 }
 

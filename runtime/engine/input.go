@@ -1,0 +1,31 @@
+package engine
+
+import (
+	"cmp"
+	"os"
+
+	machine "github.com/pbnjay/memory"
+
+	"github.com/cajun-go/cajun/internal/actor/memory"
+	"github.com/cajun-go/cajun/internal/base/budget"
+)
+
+const (
+	// inputPart is the part of the memory limit that the clients of a node's servers may hold: a third. Actors with a state have about as
+	// much, and the rest is for garbage.
+	inputPart = 3
+	// minInput is the smallest budget, in bytes. It has room for one request of the largest size.
+	minInput = 32 << 20
+)
+
+// newInputBudget returns the budget for a limit from the configuration, or 0. Without any limit, the machine's memory is the limit.
+func newInputBudget(option int64) *budget.Budget {
+	gauge := memory.ProcessGauge(os.DirFS("/"))
+	return budget.New(func() int64 {
+		limit := cmp.Or(memory.Limit(gauge, option), int64(machine.TotalMemory()))
+		return max(limit/inputPart, minInput)
+	})
+}
+
+// InputOf returns the memory for the clients of a node's gateways and its dashboard.
+func InputOf(n *Node) *budget.Budget { return PartsOf(n).input }
