@@ -152,6 +152,7 @@ func TestProcessesOfAKind(t *testing.T) {
 	c.want(2, "processes Account --status stuck", "use running, waiting")
 	c.want(0, "processes show Account/failing-1 Work", `mail step \S+ - 1 failed attempt, next in 5\S+ 503 Busy`)
 	c.want(0, "processes show Account/ended-1 Work", "Status: ended", `mail step \S+ \S+ done`)
+	c.want(0, "processes show Account/ended-1", "Status: ended", `mail step \S+ \S+ done`)
 	c.want(1, "processes show Account/ended-1 5", "has no workflow 5")
 
 	api := c.Node(1).Runtime().Processes()

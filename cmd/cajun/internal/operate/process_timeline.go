@@ -19,20 +19,21 @@ import (
 func newTimeline(g *globals) *cobra.Command {
 	var most limit
 	cmd := &cobra.Command{
-		Use:   "show KIND/KEY METHOD|ID",
+		Use:   "show KIND/KEY [METHOD|ID]",
 		Short: "Show a workflow's timeline and step results",
 		Long: `Show the latest steps of a workflow (process) with their times, attempts, branches, child workflows
 and results. With METHOD, show that method's first open workflow, or else its latest one.
+Omit it if all workflows of the actor have the same method.
 
 The request and the replies of child workflows omit fields with debug_redact. Other results might
 be values of such fields, so they show only their size, unless you have the permission Hidden.
 A workflow that has ended has only the codes of its errors and the sizes of such results. It keeps
 its request and the latest replies.`,
-		Example:           "  cajun processes show Order/17 Fulfil",
-		Args:              actorAndPart(oneProcess),
+		Example:           "  cajun processes show Order/17\n  cajun processes show Order/17 Fulfil",
+		Args:              actorAndOptionalProcess,
 		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),
 		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
-			reply, err := readTimeline(s, kind, key, args[1], most)
+			reply, err := readTimeline(s, kind, key, args[1:], most)
 			if err != nil {
 				return err
 			}
@@ -46,11 +47,43 @@ its request and the latest replies.`,
 	return cmd
 }
 
-// readTimeline returns the process with a method or an ID.
-func readTimeline(s *session, kind, key, name string, most limit) (*adminv1.GetProcessResponse, error) {
+func actorAndOptionalProcess(cmd *cobra.Command, args []string) error {
+	if len(args) == 1 {
+		return oneActor(cmd, args)
+	}
+	return actorAndPart(oneProcess)(cmd, args)
+}
+
+// processName returns the argument that names a process, or else the method of all processes of an actor.
+func processName(args []string, actor string, all []*adminv1.Process) (string, error) {
+	if len(args) > 0 {
+		return args[0], nil
+	}
+	var methods []string
+	for _, p := range all {
+		methods = append(methods, p.GetMethod())
+	}
+	slices.Sort(methods)
+	methods = slices.Compact(methods)
+
+	switch len(methods) {
+	case 0:
+		return "", fmt.Errorf("%s has no workflows", actor)
+	case 1:
+		return methods[0], nil
+	}
+	return "", fmt.Errorf("%s has workflows of several methods: add one of %s", actor, human.Clean(strings.Join(methods, ", ")))
+}
+
+// readTimeline returns the process with the method or the ID in args, which may be empty.
+func readTimeline(s *session, kind, key string, args []string, most limit) (*adminv1.GetProcessResponse, error) {
 	actor, err := s.actor(kind, key)
 	if actor == nil {
 		return nil, cmp.Or(err, unknownActor(kind, key))
+	}
+	name, err := processName(args, actorName(kind, key), actor.GetProcesses())
+	if err != nil {
+		return nil, err
 	}
 	number, noNumber := strconv.ParseUint(name, 10, 64) // the actor lacks older processes
 	shown := findProcess(actor.GetProcesses(), name)
