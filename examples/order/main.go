@@ -1,8 +1,9 @@
 // The order example sells things while it kills its nodes. Each order takes money from a card, sends mails, and waits until
 // a person decides about a refund.
 //
-// Read order.go first: it has the process of an order in plain Go. In sales.go, a timer starts a process each night. In
-// webhooks.go, a queue tells a help desk about declined cards and refunds, in order and at most five times in a second.
+// Read order.go first: it has the process of an order in plain Go. In api.go, customers start it over HTTP, and get its
+// status and its result later. In sales.go, a timer starts a process each night. In webhooks.go, a queue tells a help desk
+// about declined cards and refunds, in order and at most five times in a second.
 //
 // The services for cards and mails are simulated in this program. Half of their requests fail, and half of these have
 // charged the card or sent the mail before. The example starts three nodes in child processes, and kills one with SIGKILL
@@ -34,7 +35,7 @@ import (
 	"github.com/cajun-go/cajun/examples/order/demo"
 )
 
-func main() { os.Exit(demo.Run(os.Args[1:], startNode)) }
+func main() { os.Exit(demo.Run(os.Args[1:], startNode, newAPI)) }
 
 // startNode starts a node with the shop. The option has the stores and the names of the cluster and of the node.
 // A program of your own passes cajunpg.With(url), and then calls node.Run.

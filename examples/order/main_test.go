@@ -29,7 +29,7 @@ func TestRun(t *testing.T) {
 
 func runWith(t *testing.T, args ...string) {
 	t.Helper()
-	if code := demo.Run(append(args, "-duration", "6s", "-seed", "1"), startNode); code != 0 {
+	if code := demo.Run(append(args, "-duration", "6s", "-seed", "1"), startNode, newAPI); code != 0 {
 		t.Errorf("the exit code is %d; the error is above", code)
 	}
 }

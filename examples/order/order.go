@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -13,37 +14,41 @@ import (
 
 // Fulfil is the life of an order. A Step calls another company, a Turn changes the order, and both are stored. If the node
 // dies, the next one runs this code again, and skips what is stored.
-func (s shop) Fulfil(p *cajun.Process[*order], r *shopv1.FulfilRequest) error {
+func (s shop) Fulfil(p *cajun.Process[*order], r *shopv1.FulfilRequest) (*shopv1.FulfilResponse, error) {
 	payment, err := cajun.Step(p, "charge card", s.charge(r.GetCard(), r.GetCents()))
-	if err != nil { // The card was declined. After other errors, the step runs again.
-		return p.Turn("declined", book(shopv1.Status_STATUS_DECLINED, 0))
+	if errors.Is(err, errDeclined) { // After other errors, the step runs again, for a day.
+		return &shopv1.FulfilResponse{Status: shopv1.Status_STATUS_DECLINED}, p.Turn("declined", book(shopv1.Status_STATUS_DECLINED, 0))
+	}
+	if err != nil {
+		return nil, err
 	}
 	if err := p.Turn("paid", book(shopv1.Status_STATUS_PAID, r.GetCents())); err != nil {
-		return err
+		return nil, err
 	}
 	if p.Version() >= 2 { // Orders that have begun with version 1 keep their steps.
 		if err := p.Step("mail warehouse", s.mail("warehouse@shop.example", "Ship order "+p.Key()+".")); err != nil {
-			return err
+			return nil, err
 		}
 	}
 	if err := p.Step("mail receipt", s.mail(r.GetEmail(), "Thank you for your order "+p.Key()+".")); err != nil {
-		return err
+		return nil, err
 	}
 
 	// This may take weeks, and needs no goroutine.
 	cajun.Wait(p, "refund decision", r.GetReturnPeriod().AsDuration(), (*order).decision)
 	refund, err := cajun.Turn(p, "end of return period", endReturnPeriod)
 	if err != nil || !refund {
-		return err
+		return &shopv1.FulfilResponse{Status: shopv1.Status_STATUS_PAID}, err
 	}
 
 	if err := p.Step("refund", s.refund(payment)); err != nil {
-		return err
+		return nil, err
 	}
 	if err := p.Turn("refunded", book(shopv1.Status_STATUS_REFUNDED, -r.GetCents())); err != nil {
-		return err
+		return nil, err
 	}
-	return p.Step("mail refund", s.mail(r.GetEmail(), "You get the money for your order "+p.Key()+" back."))
+	err = p.Step("mail refund", s.mail(r.GetEmail(), "You get the money for your order "+p.Key()+" back."))
+	return &shopv1.FulfilResponse{Status: shopv1.Status_STATUS_REFUNDED}, err
 }
 
 // order is the actor. Its methods also work while its process waits or calls another company.

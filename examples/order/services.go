@@ -13,6 +13,8 @@ import (
 	"github.com/cajun-go/cajun"
 )
 
+var errDeclined = errors.New("the card was declined")
+
 // shop runs the processes. It calls other companies at a URL. Each of its methods returns the function of a step.
 type shop struct {
 	url  string
@@ -61,7 +63,7 @@ func (s shop) post(ctx context.Context, key, path string, form url.Values) (answ
 	case err != nil:
 		return "", err
 	case response.StatusCode == http.StatusPaymentRequired:
-		return "", cajun.Final(errors.New("the card was declined")) // another attempt would change nothing
+		return "", cajun.Final(errDeclined) // another attempt would change nothing
 	case response.StatusCode != http.StatusOK:
 		return "", fmt.Errorf("%s: %s", path, response.Status)
 	}

@@ -39,6 +39,7 @@ func startMarket(t *testing.T, options ...cajun.Option) (*cajuntest.Cluster, *de
 		c.Add(options...)
 	}
 	m.Node = c.Client()
+	m.HTTP.Transport = direct{newAPI(m.Node)}
 	return c, m
 }
 

@@ -50,7 +50,7 @@ func TestSimulation(t *testing.T) {
 		s.Next(host)
 		order := shopv1cajun.NewOrderPid(client, "17")
 		s.Go("ann", func(ctx context.Context) {
-			if err := order.Fulfil(ctx, &shopv1.FulfilRequest{Cents: 500, ReturnPeriod: durationpb.New(30 * day)}); err != nil {
+			if err := cajun.ProcessOfCall(order.Fulfil).Start(ctx, &shopv1.FulfilRequest{Cents: 500, ReturnPeriod: durationpb.New(30 * day)}); err != nil {
 				s.Fatal(err)
 			}
 			s.Sleep(ctx, 7*day)

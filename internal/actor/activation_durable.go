@@ -241,11 +241,11 @@ func (d *durable) changesState(w *journal.Write) bool {
 	return !bytes.Equal(d.journal.StateAfter(w), d.journal.Latest())
 }
 
-// keepsValues reports whether the history has old values, or a queue has limits of its own, also if the actor has no state now.
+// keepsValues reports whether the history has old values, a queue has limits of its own, or a process must never run again.
 func (d *durable) keepsValues() bool {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return d.journal.Headers().KeepValues() || d.journal.KeepsLimits()
+	return d.journal.Headers().KeepValues() || d.journal.KeepsLimits() || d.journal.KeepsResults()
 }
 
 // hasState reports whether the actor has a state before the present turn. Collections count as one.

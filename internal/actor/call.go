@@ -225,7 +225,7 @@ func (c *call) answer(r rpc.Result) {
 
 	if c.awaitedReply != nil {
 		if r.Fail == nil {
-			c.answerWhenEnded()
+			c.answerWhenEnded(r)
 			return
 		}
 		c.endAwait()

@@ -206,7 +206,7 @@ func (k *Hosted) methodFor(kind, name string, want rpc.Shape, task link.TaskKind
 			"the node of %s does not know this task, because it runs Cajun v%s: update all nodes", kind, protocol.Release)
 	}
 	m, fail := k.method(kind, name, rpc.ShapeOneWay)
-	if fail == nil && !m.spec.OneWay && (m.process == nil || task != link.TaskDeliver) {
+	if fail == nil && !m.spec.OneWay && m.process == nil {
 		fail = rpc.Refuse(connect.CodeUnimplemented,
 			"the method %s of %s is not one-way on the actor's node: "+
 				"it runs an older or newer version of the service", name, kind)

@@ -3,6 +3,7 @@ package actor
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -121,16 +122,21 @@ type awaitedReply struct {
 type awaitedReplies struct {
 	mu   sync.Mutex
 	byID map[awaitedID]*awaitedReply
+	// size is the length of byID, so that writes need no lock while nobody waits.
+	size atomic.Int32
 }
 
 // beginAwait is called in the turn of a call, so that it misses no reply. endAwait must follow.
 func (c *call) beginAwait() {
+	c.beginAwaitOf(awaitedID{c.activation.self.key, c.method.identity(), c.CallID.Key})
+}
+
+func (c *call) beginAwaitOf(id awaitedID) {
 	if c.awaitedReply != nil { // an interceptor has called the handler again
 		return
 	}
 
 	all := &c.activation.shard.awaited
-	id := awaitedID{c.activation.self.key, c.method.identity(), c.CallID.Key}
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if all.byID == nil {
@@ -138,6 +144,7 @@ func (c *call) beginAwait() {
 	}
 	if all.byID[id] == nil {
 		all.byID[id] = &awaitedReply{id: id, done: make(chan struct{})}
+		all.size.Add(1)
 	}
 	c.awaitedReply = all.byID[id]
 	c.awaitedReply.calls++
@@ -155,27 +162,33 @@ func (c *call) endAwait() {
 	w.calls--
 	if w.calls == 0 && all.byID[w.id] == w {
 		delete(all.byID, w.id)
+		all.size.Add(-1)
 	}
 }
 
 // replied passes a stored reply to the calls that wait for it.
 func (a *activation) replied(to *statev1.Awaiter, reply *statev1.Reply) {
-	all := &a.shard.awaited
 	id := awaitedID{a.self.key, to.GetMethod(), to.GetCallKey()}
 	if m := a.shard.kind.methods[id.method]; m != nil {
 		id.method = m.identity()
 	}
+	a.shard.awaited.end(id, reply)
+}
+
+// end ends the waits of some calls.
+func (all *awaitedReplies) end(id awaitedID, reply *statev1.Reply) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	if w := all.byID[id]; w != nil {
 		w.reply = reply
 		close(w.done)
 		delete(all.byID, id)
+		all.size.Add(-1)
 	}
 }
 
-// answerWhenEnded is answer for a call whose process has started.
-func (c *call) answerWhenEnded() {
+// answerWhenEnded is answer for a call whose process has started. r is the result of its turn.
+func (c *call) answerWhenEnded(r rpc.Result) {
 	s := c.activation.shard
 	w := c.awaitedReply
 	entry := c.entry
@@ -186,6 +199,12 @@ func (c *call) answerWhenEnded() {
 
 	s.node.Tasks.Go(func() {
 		wait := maxAwaitTime
+		asksAgain := c.task.Kind == link.TaskReadProcess
+		if asksAgain {
+			wait = min(wait, c.task.After)
+		} else {
+			r = rpc.Failed(rpc.Lost("the process has started and goes on: call again with the same idempotency key to get its reply"))
+		}
 		awaiting := s.node.awaitingCalls.Add(1)
 		if awaiting > maxAwaitingCalls {
 			wait = 0
@@ -196,10 +215,11 @@ func (c *call) answerWhenEnded() {
 		timer := time.NewTimer(wait)
 		defer timer.Stop()
 
-		r := rpc.Failed(rpc.Lost("the process has started and goes on: call again with the same idempotency key to get its reply"))
 		select {
 		case <-w.done:
-			r = s.withLargeReply(w.id.key, storedResult(w.reply))
+			if !asksAgain {
+				r = s.withLargeReply(w.id.key, storedResult(w.reply))
+			}
 		case <-timer.C:
 		case <-s.ctx.Done():
 		}

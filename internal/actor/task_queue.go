@@ -32,7 +32,7 @@ func (d *durable) queues() *queue.Queues {
 
 // isQueued reports whether the messages of a method enter a queue. d may be nil.
 func (d *durable) isQueued(m *hostedMethod) bool {
-	if m.spec.Options.Process { // its callers must find it, so it waits as a process
+	if m.spec.Options.Process || m.process.IsOnce() { // its callers and later starts must find it, so it waits as a process
 		return false
 	}
 	mayHaveLeftovers := m.queue.Rules != nil && !m.queue.IsDeclared && d != nil && d.hasQueues()

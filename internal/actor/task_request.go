@@ -27,6 +27,9 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 		d.participant.Lock()
 		defer d.participant.Unlock()
 		reply, fail := request.Read((*locked)(d), c.asRequest())
+		if kind == link.TaskReadProcess && fail == nil {
+			c.awaitChange(reply.(*statev1.DeadList).GetProcess())
+		}
 		return rpc.Result{Message: reply, Fail: fail}
 	case c.refusal != nil:
 		return d.submitTurn(c, rpc.Failed(c.refusal), nil)

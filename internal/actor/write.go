@@ -100,6 +100,8 @@ func (d *durable) finish(w *journal.Write) func(error) {
 		a.endStamp()
 	}
 
+	a.noteProcessChanges(w)
+
 	then := w.Callback()
 	wakes := w.Wakes || w.Rows.NeedsUpkeep()
 	if !wakes && !w.ChangesItems() && !w.Cause.IsBackground() {

@@ -169,7 +169,8 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 	case scope != nil:
 		o.scope = scope
 		o.joined, fail = scope.Join(&o.Call)
-	case o.Task.Kind == link.TaskListDead, o.Task.Kind == link.TaskReadQueue, o.Task.Kind == link.TaskReadWaits:
+	case o.Task.Kind == link.TaskListDead, o.Task.Kind == link.TaskReadQueue, o.Task.Kind == link.TaskReadWaits,
+		o.Task.Kind == link.TaskReadProcess:
 		o.Level = guarantee.AtLeastOnce
 	case o.Task.Kind != link.TaskCall:
 		o.Level = guarantee.ExactlyOnce // the caller waits until the task is stored, whatever the level of the method is

@@ -159,6 +159,9 @@ func (o *outgoing) withDeadline(ctx context.Context) context.Context {
 
 // resendPause returns how long an attempt waits for its answer before the next one.
 func (o *outgoing) resendPause() time.Duration {
+	if o.Task.Kind == link.TaskReadProcess { // the answer may be held back
+		return o.Task.After + sleep.Backoff{First: firstResend, Longest: maxResend}.Pause(o.tries+1)
+	}
 	if o.Method.IsSlow() { // each attempt waits at the actor's node until its own end
 		return sleep.Backoff{First: 4 * firstResend, Longest: 4 * maxResend}.Pause(o.tries + 1)
 	}

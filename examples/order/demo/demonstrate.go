@@ -15,12 +15,14 @@ import (
 	"github.com/cajun-go/cajun/examples/internal/harness"
 )
 
-// Run runs the program, and returns its exit code. The function starts a node of the shop.
-func Run(args []string, start func(ctx context.Context, cluster cajun.Option, servicesURL string) (*cajun.Node, error)) int {
+// Run runs the program, and returns its exit code. start starts a node of the shop, and api returns its HTTP API.
+func Run(args []string, start func(ctx context.Context, cluster cajun.Option, servicesURL string) (*cajun.Node, error),
+	api func(*cajun.Node) http.Handler,
+) int {
 	s, err := parse(args, os.Stdout)
 	return harness.Main("order", err, func(ctx context.Context) error {
 		if s.Name == "" {
-			return demonstrate(ctx, s)
+			return demonstrate(ctx, s, api)
 		}
 		return s.Serve(ctx, func(ctx context.Context, cluster cajun.Option) (*cajun.Node, error) {
 			if s.Previous {
@@ -32,11 +34,11 @@ func Run(args []string, start func(ctx context.Context, cluster cajun.Option, se
 }
 
 // demonstrate runs the example: the shop, its customers, the kills, the deployment, and the audit.
-func demonstrate(ctx context.Context, s settings) error {
+func demonstrate(ctx context.Context, s settings, api func(*cajun.Node) http.Handler) error {
 	began := time.Now()
 	harness.Say("Starting %d nodes of cluster %s; -seed %d …", s.Nodes, s.Cluster, s.seed)
 	m := NewMarket(s.seed)
-	services, stopServices, err := serveForeign(m.foreign)
+	services, stopServices, err := serve(m.foreign)
 	if err != nil {
 		return err
 	}
@@ -56,6 +58,12 @@ func demonstrate(ctx context.Context, s settings) error {
 		return err
 	}
 	defer m.Node.Close()
+	shop, stopShop, err := serve(api(m.Node))
+	if err != nil {
+		return err
+	}
+	defer stopShop()
+	m.URL = shop
 
 	harness.Say("Selling things, while a node is killed every %v …", s.KillEvery)
 	r, err := m.Open(ctx, nodes, func() error {
@@ -76,18 +84,19 @@ func demonstrate(ctx context.Context, s settings) error {
 	err = errors.Join(r.print(os.Stdout, s.JSON), err)
 	if s.Console != "" {
 		harness.Say("The cluster runs until Ctrl-C. See http://%s, or: go run ./cmd/cajun show Order/17 -a %s", s.Console, s.Console)
+		harness.Say("The HTTP API answers, too: curl %s/orders/17", shop)
 		<-ctx.Done()
 	}
 	return err
 }
 
-// serveForeign serves the services of other companies on a free port.
-func serveForeign(f *foreign) (url string, stop func(), err error) {
+// serve serves HTTP on a free port.
+func serve(h http.Handler) (url string, stop func(), err error) {
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return "", nil, err
 	}
-	server := &http.Server{Handler: f}
+	server := &http.Server{Handler: h}
 	done := make(chan struct{})
 	go func() { defer close(done); _ = server.Serve(listener) }()
 	return "http://" + listener.Addr().String(), func() { server.Close(); <-done }, nil

@@ -37,8 +37,10 @@ const (
 
 // Market has the customers of the shop, and the services of other companies.
 type Market struct {
-	// Node makes the calls of the customers.
+	// Node makes the calls of the staff and the audit. Customers use HTTP to reach the API of the shop at URL.
 	Node *cajun.Node
+	HTTP http.Client
+	URL  string
 	// Deployment is set by the faults of Open.
 	Deployment harness.Deployment
 	foreign    *foreign
@@ -98,7 +100,7 @@ func (m *Market) rush(ctx context.Context) error {
 			c.number += m.customers[n-1].number / 10 * 10
 		}
 		m.customers = append(m.customers, c)
-		if err := c.buy(ctx, m.Node, m.seed); err != nil {
+		if err := c.send(ctx, m); err != nil {
 			return fmt.Errorf("order %d: %w", c.number, err)
 		}
 	}
@@ -144,7 +146,7 @@ func (m *Market) sell(ctx, enough context.Context) error {
 		m.customers = append(m.customers, c)
 		m.mu.Unlock()
 		buying.Go(func() {
-			if err := c.buy(ctx, m.Node, m.seed); err != nil {
+			if err := c.buy(ctx, m); err != nil {
 				m.mu.Lock()
 				defer m.mu.Unlock()
 				errs = append(errs, fmt.Errorf("order %d: %w", c.number, err))

@@ -112,7 +112,7 @@ func (r *actorReader) readBeside(ctx context.Context) error {
 	if err == nil {
 		err = r.readSent(ctx, retried)
 	}
-	for _, sort := range []journal.TaskSort{journal.Process, journal.QueueState, journal.Timer, journal.Queued} {
+	for _, sort := range []journal.TaskSort{journal.Process, journal.QueueState, journal.Step, journal.Timer, journal.Queued} {
 		if err == nil {
 			err = r.readTasks(ctx, sort)
 		}
@@ -121,7 +121,11 @@ func (r *actorReader) readBeside(ctx context.Context) error {
 }
 
 func (r *actorReader) readTasks(ctx context.Context, sort journal.TaskSort) error {
-	for t, err := range r.Tasks(ctx, sort) {
+	tasks := r.Tasks(ctx, sort)
+	if sort == journal.Step { // the other steps follow their processes
+		tasks = r.Steps(ctx, journal.ResultsNumber)
+	}
+	for t, err := range tasks {
 		if err == nil {
 			err = r.task(ctx, t)
 		}

@@ -50,7 +50,7 @@ const (
 	DeadLetter
 	// Key is an idempotency key.
 	Key
-	// Other is what people do not count: the row of a queue, an ended process, or a piece of a large value.
+	// Other is what people do not count: the row of a queue, an ended process, its result, or a piece of a large value.
 	Other
 )
 

@@ -33,6 +33,7 @@ const (
 	pieceLine      = "piece"
 	keyLine        = "key"
 	stepLine       = "step"
+	resultLine     = "process_result"
 	endLine        = "end"
 )
 

@@ -44,11 +44,12 @@ func (r *Reader) task(l *line) (*statev1.StoredTask, error) {
 	}
 	journal.UpgradeTask(t)
 
-	isStep := l.Type == stepLine
+	isStep := l.Type == stepLine || l.Type == resultLine
 	isQueue := l.Type == "queue"
 	to := t.GetMessage().GetAudience()
 	switch {
 	case isStep != (t.GetStep() != nil), isQueue != (t.GetQueue() != nil), (l.Type == "ended_process") != (t.GetPast() != nil),
+		(l.Type == resultLine) != (t.GetResult().GetNumber() != 0),
 		!isStep && !isQueue && t.GetMessage() == nil, t.GetHold() != nil, t.GetIsHeld(), to != nil && l.Type != "sent":
 		return nil, fmt.Errorf("the value does not fit the type %q", l.Type)
 	case to.GetCollection() != 0 || len(to.GetSpans()) > 0:
@@ -91,10 +92,13 @@ func (r *Reader) readTask(l *line) error {
 		return err
 	}
 	if of.isNamed() != (l.Number == 0) || (!of.isNamed() && l.Name != "") {
-		return errors.New("timers and queues have a name, and other work has a number above 0")
+		return errors.New("timers, queues and results have a name, and other work has a number above 0")
 	}
 	if err := r.passBeside(journal.RowOfTask(of.stored, l.Number, l.Name, nil)); err != nil {
 		return err
+	}
+	if of.name == resultLine {
+		return r.readResult(l, t)
 	}
 	isLeftOut := len(l.Lacks) > 0 && of.stored != journal.EndedProcess
 	if of.stored == journal.Process || of.stored == journal.DeadLetter {
@@ -121,6 +125,36 @@ func (r *Reader) readTask(l *line) error {
 	}
 	r.noteIDs(of.sort)
 	return r.giveBeside(Item{Sort: of.sort, Task: t, Stored: of.stored}, journal.RowOfTask(of.stored, l.Number, l.Name, t.GetMessage()), encoded)
+}
+
+// readResult gives the result of a process. That keeps its method from running again, so only a reply that cannot be imported is left out.
+func (r *Reader) readResult(l *line, t *statev1.StoredTask) (err error) {
+	end := t.GetStep()
+	part := declared.Replies(l.Name)
+	isLost := len(l.Lacks) > 0 && end.GetFailure() == nil
+	var to protoreflect.MessageDescriptor
+	if method := r.actor.method(l.Name); method != nil && (l.Reply != nil || len(end.GetValue()) > 0) {
+		to = method.Output()
+		isLost = isLost || r.actor.compare(part, to) != nil
+	}
+
+	switch {
+	case isLost:
+		r.leaveOut("replies of ended processes that the file lacks, or that the program would misread")
+		end.Value = nil
+		t.Result.LacksReply = true
+	case l.Reply != nil:
+		end.Value, _, err = convert(l.Reply, end.GetValue(), r.actor.message(part), to)
+		if err != nil {
+			return err
+		}
+	}
+
+	encoded, err := encode(t)
+	if err != nil {
+		return err
+	}
+	return r.giveBeside(Item{Sort: Other}, journal.RowOfTask(journal.Step, journal.ResultsNumber, l.Name, nil), encoded)
 }
 
 // closeGaps lets the row of a queue follow the elements that have moved up. q may be nil.

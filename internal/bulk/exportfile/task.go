@@ -31,7 +31,7 @@ type taskType struct {
 }
 
 // taskTypes returns the types in the order of their rows. Steps follow their process, and are not among them.
-func taskTypes() [8]taskType {
+func taskTypes() [9]taskType {
 	return [...]taskType{
 		{"dead_letter", journal.DeadLetter, DeadLetter, "dead letters"},
 		{"ended_process", journal.EndedProcess, Other, "ended processes"},
@@ -39,6 +39,7 @@ func taskTypes() [8]taskType {
 		{"sent", journal.Sent, Message, "messages to other actors"},
 		{"process", journal.Process, Process, "processes"},
 		{"queue", journal.QueueState, Other, "queues"},
+		{resultLine, journal.Step, Other, "results of processes"},
 		{"timer", journal.Timer, Timer, "timers"},
 		{"queued", journal.Queued, Queued, "elements of queues"},
 	}
@@ -54,7 +55,9 @@ func findType(matches func(taskType) bool) (t taskType, found bool) {
 }
 
 // isNamed reports whether the rows have a name in the place of a number.
-func (t taskType) isNamed() bool { return t.stored == journal.Timer || t.stored == journal.QueueState }
+func (t taskType) isNamed() bool {
+	return t.stored == journal.Timer || t.stored == journal.QueueState || t.name == resultLine
+}
 
 // headerAwaiter returns the awaiter in the headers of a message, or nil.
 func headerAwaiter(m *statev1.Message) *statev1.Awaiter {

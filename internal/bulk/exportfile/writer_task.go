@@ -35,6 +35,9 @@ func (w *Writer) Task(t journal.Task, steps []journal.Task) error {
 		return fmt.Errorf("an export has no line for the row %q", t.Row)
 	}
 	lines := []*line{{Type: of.name, Name: t.Name, Number: t.Number}}
+	if of.name == resultLine {
+		return w.result(lines[0], t.StoredTask)
+	}
 	if err := w.setTask(lines[0], t.StoredTask); err != nil {
 		return err
 	}
@@ -51,6 +54,25 @@ func (w *Writer) Task(t journal.Task, steps []journal.Task) error {
 		}
 	}
 	return nil
+}
+
+// result writes the result of a process, which it modifies. The name of the line is the method.
+func (w *Writer) result(l *line, t *statev1.StoredTask) (err error) {
+	if end := t.GetStep(); len(end.GetValue()) > 0 {
+		l.Reply, end.Value, err = w.payload(l, w.kind.messages[declared.Replies(l.Name)], end.GetValue(), "the reply")
+		if err != nil {
+			return err
+		}
+	}
+	w.hide(l, t.ProtoReflect())
+	if !w.hasHidden {
+		hideInFailure(l, t.GetStep().GetFailure())
+	}
+	l.Value, l.Encoded, err = toJSON(t.ProtoReflect())
+	if err != nil {
+		return err
+	}
+	return w.add(l)
 }
 
 // element writes a row of a backlog.

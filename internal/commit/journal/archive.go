@@ -263,9 +263,18 @@ func LastDeadLetter(ctx context.Context, store state.Store, a state.Actor) (uint
 // ReadPast returns the stored records of the ended processes of an actor whose numbers are lower than before, the latest start first.
 // The field Sequence has the number. Some may be older than their time to keep. Any node can call it. An error ends the list.
 func ReadPast(ctx context.Context, store state.Store, a state.Actor, before uint64) iter.Seq2[*statev1.StoredTask, error] {
+	return sourceOf(store, a).past(ctx, before)
+}
+
+// ReadPast is the function ReadPast for the owner. Store all turns before. It may be called beside the other methods.
+func (a *Actor) ReadPast(ctx context.Context, before uint64) iter.Seq2[*statev1.StoredTask, error] {
+	return source(a.ReadRows).past(ctx, before)
+}
+
+func (read source) past(ctx context.Context, before uint64) iter.Seq2[*statev1.StoredTask, error] {
 	return func(yield func(*statev1.StoredTask, error) bool) {
 		q := state.RowQuery{Spans: []state.Span{{From: pastRow, To: numberedName(pastRow, before)}}, Limit: pastPage, Descending: true}
-		for page, err := range sourceOf(store, a).pages(ctx, q) {
+		for page, err := range read.pages(ctx, q) {
 			if err != nil {
 				yield(nil, err)
 				return

@@ -88,10 +88,18 @@ func Backlogs(stored state.Snapshot) map[string]uint64 {
 	return all
 }
 
-// KeptReplies counts the replies of a method that the idempotency keys of a stored actor keep, page by page. Errors and empty replies do not
-// count, because no declaration changes how they are read.
+// KeptReplies counts the replies of a method that the idempotency keys and the result of a stored actor keep, page by page. Errors and empty
+// replies do not count, because no declaration changes how they are read.
 func KeptReplies(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot, method string) iter.Seq2[uint64, error] {
 	return func(yield func(uint64, error) bool) {
+		for _, row := range rowsWith(stored.Rows, numberedName(stepRow, ResultsNumber)+method) {
+			result := taskIn(Step, row)
+			hasReply := result.Name == method && len(result.GetStep().GetValue()) > 0
+			if hasReply && !yield(1, nil) {
+				return
+			}
+		}
+
 		rows := rowsWith(stored.Rows, keyRow)
 		span := state.PrefixSpan(keyRow + keyName(method, ""))
 		read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })

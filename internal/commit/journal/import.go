@@ -102,7 +102,7 @@ func (r ImportedRow) HighestNumber() (highest uint64) {
 			highest = max(highest, t.GetBelow())
 		}
 	default:
-		highest = numberInName(r.name[len(prefix):])
+		highest = max(numberInName(r.name[len(prefix):]), r.task.GetResult().GetNumber())
 	}
 	return highest
 }

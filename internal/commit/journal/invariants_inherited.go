@@ -17,9 +17,9 @@ func (a *Actor) Accepted(now int64) (sequence uint64, row *statev1.StoredTask, w
 	return a.items.Accepted(now)
 }
 
-func (a *Actor) ArchiveProcesses() (changes []Change) {
+func (a *Actor) ArchiveProcesses(isNeeded func(*statev1.StoredTask) bool) (changes []Change) {
 	a.assertLocked()
-	return a.items.ArchiveProcesses()
+	return a.items.ArchiveProcesses(isNeeded)
 }
 
 func (a *Actor) BegunProcesses() (numbers []uint64) {
@@ -100,6 +100,16 @@ func (a *Actor) IsClear() bool {
 func (a *Actor) KeepsLimits() bool {
 	a.assertLocked()
 	return a.items.KeepsLimits()
+}
+
+func (a *Actor) KeepsResults() bool {
+	a.assertLocked()
+	return a.items.KeepsResults()
+}
+
+func (a *Actor) Results() iter.Seq2[string, *statev1.StoredTask] {
+	a.assertLocked()
+	return a.items.Results()
 }
 
 func (a *Actor) Knows(session string) bool {

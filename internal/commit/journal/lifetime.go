@@ -42,14 +42,14 @@ type lifetime struct {
 	// used is the stored time of the latest use, in seconds of Clock.Elapsed. It is 0 if it was not stored.
 	used  int64
 	clock Clock
-	// keepsValues is true if the history has old values, or a queue has limits of its own. They last like a state, also if that has only
-	// default values now.
+	// keepsValues is true if the history has old values, a queue has limits of its own, or a process must never run again. They last like a
+	// state, also if that has only default values now.
 	keepsValues bool
 }
 
 // life returns the lifetime of the actor.
 func (a *Actor) life() lifetime {
-	keepsValues := (a.collections != nil && a.Headers().KeepValues()) || a.KeepsLimits()
+	keepsValues := (a.collections != nil && a.Headers().KeepValues()) || a.KeepsLimits() || a.KeepsResults()
 	return lifetime{ttl: a.shard.TTL, used: a.used, clock: a.shard.Journal.clock, keepsValues: keepsValues}
 }
 

@@ -29,8 +29,9 @@ func isResidentProcess(row *statev1.StoredTask) bool {
 	return row.GetStartedNanos() != 0 && !row.GetIsArchived()
 }
 
-// ArchiveProcesses returns the changes of a turn that moves the oldest dead processes to the archive, or nil if all may stay.
-func (it *items) ArchiveProcesses() (changes []Change) {
+// ArchiveProcesses returns the changes of a turn that moves the oldest dead processes to the archive, or nil if all may stay. Those for
+// which isNeeded is true stay.
+func (it *items) ArchiveProcesses(isNeeded func(*statev1.StoredTask) bool) (changes []Change) {
 	excess := it.stopped - ResidentDeadProcesses
 	bytes := 0
 	if it.bytes > residentDeadBytes {
@@ -40,7 +41,7 @@ func (it *items) ArchiveProcesses() (changes []Change) {
 		return nil
 	}
 	for _, number := range it.resident {
-		if !isResidentProcess(it.dead[number]) {
+		if !isResidentProcess(it.dead[number]) || isNeeded(it.dead[number]) {
 			continue
 		}
 		row := proto.CloneOf(it.dead[number])
@@ -147,6 +148,7 @@ func (a *Actor) loadSteps(ctx context.Context, first []state.Row) error {
 		wanted = nil
 		unread = nil
 		numbers := slices.AppendSeq(slices.Clone([]uint64(a.resident)), maps.Keys(a.bySequence))
+		numbers = append(numbers, ResultsNumber)
 		slices.Sort(numbers)
 		for _, number := range numbers {
 			wanted = append(wanted, rowsWith(first, numberedName(stepRow, number))...)

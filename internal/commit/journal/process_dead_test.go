@@ -39,7 +39,8 @@ func TestArchiveOfProcesses(t *testing.T) {
 	if got := f.load("a").Counts(); got != a.Counts() {
 		t.Errorf("a load has %+v, want %+v", got, a.Counts())
 	}
-	for changes := a.ArchiveProcesses(); changes != nil; changes = a.ArchiveProcesses() {
+	isNeeded := func(*statev1.StoredTask) bool { return false }
+	for changes := a.ArchiveProcesses(isNeeded); changes != nil; changes = a.ArchiveProcesses(isNeeded) {
 		f.must(a.Commit(t.Context(), journal.Delta{Changes: changes}))
 	}
 	want := a.Counts()

@@ -13,7 +13,7 @@ const (
 	timerRow  = "t/" // + name
 
 	processRow = "p/" // + sequence: a process that has started and not ended
-	stepRow    = "s/" // + sequence of the process + name: a step
+	stepRow    = "s/" // + sequence of the process + name: a step, or a result, see process_result.go
 	pastRow    = "h/" // + sequence: a process that has ended
 
 	queueRow = "q/" // + method

@@ -18,7 +18,7 @@ func AddProcesses() feature.Job {
 	return feature.Job{Name: "archiving of processes", Sort: feature.Urgent,
 		Due: func(j *journal.Actor) feature.Due { return feature.DueIf(j.StoppedProcesses() > 0) },
 		Step: func(a feature.Actor) error {
-			if changes := a.Journal().ArchiveProcesses(); changes != nil {
+			if changes := a.Journal().ArchiveProcesses(a.Tasks().BlocksStarts); changes != nil {
 				a.Submit(journal.Write{Cause: journal.ByUpkeep, Changes: changes, Wakes: true})
 			}
 			return nil

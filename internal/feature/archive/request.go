@@ -28,6 +28,7 @@ func Requests(hasHistory bool) feature.Requests {
 	}
 	changeSome := func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure { return changeDead(a, c, w, most) }
 	return feature.Requests{
+		link.TaskReadProcess:       {Read: readProcess},
 		link.TaskResend:            {Name: "resend dead letter", Change: changeSome},
 		link.TaskDiscard:           {Name: "discard dead letter", Change: changeSome},
 		link.TaskCancelProcess:     {Name: "cancel process", Change: changeProcess},

@@ -108,6 +108,11 @@ func (p *Process) putWaitApart(a Actor, name string, ended *statev1.Step, e *End
 func (r *Run) storedEnding(a Actor, to *statev1.Awaiter) (e Ending, err error) {
 	var v collection.Value
 	e = r.Ending
+	e.keptReply, err = r.keptReply(a)
+	if err != nil {
+		return e, err
+	}
+
 	switch {
 	case e.next != nil && len(e.next.request) > maxReply:
 		v, err = a.PutValue(r.Process.Number, e.next.request)

@@ -5,6 +5,7 @@
 //   - attempt.go removes a task after its attempt, plans a retry, or makes it a dead letter.
 //   - operator.go pauses and cancels, and dead.go resends and discards.
 //   - child.go cancels processes, and passes the answers of children to their parents.
+//   - once.go drops surplus starts of processes, and finds the latest process of a method.
 //   - queue.go and unschedule.go decide what failures, Unschedule and deletions do to the elements of queues.
 package storedtask
 

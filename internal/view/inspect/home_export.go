@@ -218,6 +218,9 @@ func (p *homePage) taskLine(ctx context.Context, of state.Actor, t journal.Task)
 		line.Type, value = "process", describeRow(t.Number, t.StoredTask)
 	case journal.Step:
 		line.Type, line.Name, value = "step", strconv.FormatUint(t.Number, 10), describeStep(t.Name, t.GetStep())
+		if t.Number == journal.ResultsNumber {
+			line.Type, line.Name = "process_result", t.Name
+		}
 	}
 	var err error
 	line.Value, err = protojson.Marshal(value)

@@ -198,6 +198,51 @@ func (x *FulfilRequest) GetReturnPeriod() *durationpb.Duration {
 	return nil
 }
 
+type FulfilResponse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// How the order has ended.
+	Status        Status `protobuf:"varint,1,opt,name=status,proto3,enum=shop.v1.Status" json:"status,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FulfilResponse) Reset() {
+	*x = FulfilResponse{}
+	mi := &file_shop_v1_shop_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FulfilResponse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FulfilResponse) ProtoMessage() {}
+
+func (x *FulfilResponse) ProtoReflect() protoreflect.Message {
+	mi := &file_shop_v1_shop_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FulfilResponse.ProtoReflect.Descriptor instead.
+func (*FulfilResponse) Descriptor() ([]byte, []int) {
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *FulfilResponse) GetStatus() Status {
+	if x != nil {
+		return x.Status
+	}
+	return Status_STATUS_UNSPECIFIED
+}
+
 type DecideRefundRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Refund        bool                   `protobuf:"varint,1,opt,name=refund,proto3" json:"refund,omitempty"`
@@ -207,7 +252,7 @@ type DecideRefundRequest struct {
 
 func (x *DecideRefundRequest) Reset() {
 	*x = DecideRefundRequest{}
-	mi := &file_shop_v1_shop_proto_msgTypes[2]
+	mi := &file_shop_v1_shop_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -219,7 +264,7 @@ func (x *DecideRefundRequest) String() string {
 func (*DecideRefundRequest) ProtoMessage() {}
 
 func (x *DecideRefundRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_shop_v1_shop_proto_msgTypes[2]
+	mi := &file_shop_v1_shop_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -232,7 +277,7 @@ func (x *DecideRefundRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideRefundRequest.ProtoReflect.Descriptor instead.
 func (*DecideRefundRequest) Descriptor() ([]byte, []int) {
-	return file_shop_v1_shop_proto_rawDescGZIP(), []int{2}
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *DecideRefundRequest) GetRefund() bool {
@@ -250,7 +295,7 @@ type DecideRefundResponse struct {
 
 func (x *DecideRefundResponse) Reset() {
 	*x = DecideRefundResponse{}
-	mi := &file_shop_v1_shop_proto_msgTypes[3]
+	mi := &file_shop_v1_shop_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -262,7 +307,7 @@ func (x *DecideRefundResponse) String() string {
 func (*DecideRefundResponse) ProtoMessage() {}
 
 func (x *DecideRefundResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_shop_v1_shop_proto_msgTypes[3]
+	mi := &file_shop_v1_shop_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -275,7 +320,7 @@ func (x *DecideRefundResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideRefundResponse.ProtoReflect.Descriptor instead.
 func (*DecideRefundResponse) Descriptor() ([]byte, []int) {
-	return file_shop_v1_shop_proto_rawDescGZIP(), []int{3}
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{4}
 }
 
 type ShowRequest struct {
@@ -286,7 +331,7 @@ type ShowRequest struct {
 
 func (x *ShowRequest) Reset() {
 	*x = ShowRequest{}
-	mi := &file_shop_v1_shop_proto_msgTypes[4]
+	mi := &file_shop_v1_shop_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -298,7 +343,7 @@ func (x *ShowRequest) String() string {
 func (*ShowRequest) ProtoMessage() {}
 
 func (x *ShowRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_shop_v1_shop_proto_msgTypes[4]
+	mi := &file_shop_v1_shop_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -311,7 +356,7 @@ func (x *ShowRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ShowRequest.ProtoReflect.Descriptor instead.
 func (*ShowRequest) Descriptor() ([]byte, []int) {
-	return file_shop_v1_shop_proto_rawDescGZIP(), []int{4}
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{5}
 }
 
 type SalesState struct {
@@ -327,7 +372,7 @@ type SalesState struct {
 
 func (x *SalesState) Reset() {
 	*x = SalesState{}
-	mi := &file_shop_v1_shop_proto_msgTypes[5]
+	mi := &file_shop_v1_shop_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -339,7 +384,7 @@ func (x *SalesState) String() string {
 func (*SalesState) ProtoMessage() {}
 
 func (x *SalesState) ProtoReflect() protoreflect.Message {
-	mi := &file_shop_v1_shop_proto_msgTypes[5]
+	mi := &file_shop_v1_shop_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -352,7 +397,7 @@ func (x *SalesState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SalesState.ProtoReflect.Descriptor instead.
 func (*SalesState) Descriptor() ([]byte, []int) {
-	return file_shop_v1_shop_proto_rawDescGZIP(), []int{5}
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *SalesState) GetPayments() int64 {
@@ -393,7 +438,7 @@ type AddRequest struct {
 
 func (x *AddRequest) Reset() {
 	*x = AddRequest{}
-	mi := &file_shop_v1_shop_proto_msgTypes[6]
+	mi := &file_shop_v1_shop_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -405,7 +450,7 @@ func (x *AddRequest) String() string {
 func (*AddRequest) ProtoMessage() {}
 
 func (x *AddRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_shop_v1_shop_proto_msgTypes[6]
+	mi := &file_shop_v1_shop_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -418,7 +463,7 @@ func (x *AddRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AddRequest.ProtoReflect.Descriptor instead.
 func (*AddRequest) Descriptor() ([]byte, []int) {
-	return file_shop_v1_shop_proto_rawDescGZIP(), []int{6}
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *AddRequest) GetCents() int64 {
@@ -443,7 +488,7 @@ type ReportRequest struct {
 
 func (x *ReportRequest) Reset() {
 	*x = ReportRequest{}
-	mi := &file_shop_v1_shop_proto_msgTypes[7]
+	mi := &file_shop_v1_shop_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -455,7 +500,7 @@ func (x *ReportRequest) String() string {
 func (*ReportRequest) ProtoMessage() {}
 
 func (x *ReportRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_shop_v1_shop_proto_msgTypes[7]
+	mi := &file_shop_v1_shop_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -468,7 +513,7 @@ func (x *ReportRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReportRequest.ProtoReflect.Descriptor instead.
 func (*ReportRequest) Descriptor() ([]byte, []int) {
-	return file_shop_v1_shop_proto_rawDescGZIP(), []int{7}
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{8}
 }
 
 type Webhook struct {
@@ -481,7 +526,7 @@ type Webhook struct {
 
 func (x *Webhook) Reset() {
 	*x = Webhook{}
-	mi := &file_shop_v1_shop_proto_msgTypes[8]
+	mi := &file_shop_v1_shop_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -493,7 +538,7 @@ func (x *Webhook) String() string {
 func (*Webhook) ProtoMessage() {}
 
 func (x *Webhook) ProtoReflect() protoreflect.Message {
-	mi := &file_shop_v1_shop_proto_msgTypes[8]
+	mi := &file_shop_v1_shop_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -506,7 +551,7 @@ func (x *Webhook) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Webhook.ProtoReflect.Descriptor instead.
 func (*Webhook) Descriptor() ([]byte, []int) {
-	return file_shop_v1_shop_proto_rawDescGZIP(), []int{8}
+	return file_shop_v1_shop_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Webhook) GetUrl() string {
@@ -537,7 +582,9 @@ const file_shop_v1_shop_proto_rawDesc = "" +
 	"\x04card\x18\x01 \x01(\tB\x03\x80\x01\x01R\x04card\x12\x19\n" +
 	"\x05email\x18\x02 \x01(\tB\x03\x80\x01\x01R\x05email\x12\x14\n" +
 	"\x05cents\x18\x03 \x01(\x03R\x05cents\x12>\n" +
-	"\rreturn_period\x18\x04 \x01(\v2\x19.google.protobuf.DurationR\freturnPeriod\"-\n" +
+	"\rreturn_period\x18\x04 \x01(\v2\x19.google.protobuf.DurationR\freturnPeriod\"9\n" +
+	"\x0eFulfilResponse\x12'\n" +
+	"\x06status\x18\x01 \x01(\x0e2\x0f.shop.v1.StatusR\x06status\"-\n" +
 	"\x13DecideRefundRequest\x12\x16\n" +
 	"\x06refund\x18\x01 \x01(\bR\x06refund\"\x16\n" +
 	"\x14DecideRefundResponse\"\r\n" +
@@ -560,9 +607,9 @@ const file_shop_v1_shop_proto_rawDesc = "" +
 	"\x12STATUS_UNSPECIFIED\x10\x00\x12\x13\n" +
 	"\x0fSTATUS_DECLINED\x10\x01\x12\x0f\n" +
 	"\vSTATUS_PAID\x10\x02\x12\x13\n" +
-	"\x0fSTATUS_REFUNDED\x10\x032\xf4\x01\n" +
-	"\x05Order\x12J\n" +
-	"\x06Fulfil\x12\x16.shop.v1.FulfilRequest\x1a\x16.google.protobuf.Empty\"\x10\xb2\xfd\x1b\f\"\x04\x12\x02\b\x018\x01X\x02`\x01\x12K\n" +
+	"\x0fSTATUS_REFUNDED\x10\x032\xf7\x01\n" +
+	"\x05Order\x12M\n" +
+	"\x06Fulfil\x12\x16.shop.v1.FulfilRequest\x1a\x17.shop.v1.FulfilResponse\"\x12\xb2\xfd\x1b\x0e\"\x04\x12\x02\b\x018\x01X\x02`\x01h\x02\x12K\n" +
 	"\fDecideRefund\x12\x1c.shop.v1.DecideRefundRequest\x1a\x1d.shop.v1.DecideRefundResponse\x126\n" +
 	"\x04Show\x12\x14.shop.v1.ShowRequest\x1a\x13.shop.v1.OrderState\"\x03\x90\x02\x01\x1a\x1a\xda\xfd\x1b\x16\n" +
 	"\x12shop.v1.OrderState(@2\xa7\x01\n" +
@@ -587,41 +634,43 @@ func file_shop_v1_shop_proto_rawDescGZIP() []byte {
 }
 
 var file_shop_v1_shop_proto_enumTypes = make([]protoimpl.EnumInfo, 1)
-var file_shop_v1_shop_proto_msgTypes = make([]protoimpl.MessageInfo, 9)
+var file_shop_v1_shop_proto_msgTypes = make([]protoimpl.MessageInfo, 10)
 var file_shop_v1_shop_proto_goTypes = []any{
 	(Status)(0),                  // 0: shop.v1.Status
 	(*OrderState)(nil),           // 1: shop.v1.OrderState
 	(*FulfilRequest)(nil),        // 2: shop.v1.FulfilRequest
-	(*DecideRefundRequest)(nil),  // 3: shop.v1.DecideRefundRequest
-	(*DecideRefundResponse)(nil), // 4: shop.v1.DecideRefundResponse
-	(*ShowRequest)(nil),          // 5: shop.v1.ShowRequest
-	(*SalesState)(nil),           // 6: shop.v1.SalesState
-	(*AddRequest)(nil),           // 7: shop.v1.AddRequest
-	(*ReportRequest)(nil),        // 8: shop.v1.ReportRequest
-	(*Webhook)(nil),              // 9: shop.v1.Webhook
-	(*durationpb.Duration)(nil),  // 10: google.protobuf.Duration
-	(*emptypb.Empty)(nil),        // 11: google.protobuf.Empty
+	(*FulfilResponse)(nil),       // 3: shop.v1.FulfilResponse
+	(*DecideRefundRequest)(nil),  // 4: shop.v1.DecideRefundRequest
+	(*DecideRefundResponse)(nil), // 5: shop.v1.DecideRefundResponse
+	(*ShowRequest)(nil),          // 6: shop.v1.ShowRequest
+	(*SalesState)(nil),           // 7: shop.v1.SalesState
+	(*AddRequest)(nil),           // 8: shop.v1.AddRequest
+	(*ReportRequest)(nil),        // 9: shop.v1.ReportRequest
+	(*Webhook)(nil),              // 10: shop.v1.Webhook
+	(*durationpb.Duration)(nil),  // 11: google.protobuf.Duration
+	(*emptypb.Empty)(nil),        // 12: google.protobuf.Empty
 }
 var file_shop_v1_shop_proto_depIdxs = []int32{
 	0,  // 0: shop.v1.OrderState.status:type_name -> shop.v1.Status
-	10, // 1: shop.v1.FulfilRequest.return_period:type_name -> google.protobuf.Duration
-	2,  // 2: shop.v1.Order.Fulfil:input_type -> shop.v1.FulfilRequest
-	3,  // 3: shop.v1.Order.DecideRefund:input_type -> shop.v1.DecideRefundRequest
-	5,  // 4: shop.v1.Order.Show:input_type -> shop.v1.ShowRequest
-	7,  // 5: shop.v1.Sales.Add:input_type -> shop.v1.AddRequest
-	8,  // 6: shop.v1.Sales.Report:input_type -> shop.v1.ReportRequest
-	9,  // 7: shop.v1.Endpoint.Deliver:input_type -> shop.v1.Webhook
-	11, // 8: shop.v1.Order.Fulfil:output_type -> google.protobuf.Empty
-	4,  // 9: shop.v1.Order.DecideRefund:output_type -> shop.v1.DecideRefundResponse
-	1,  // 10: shop.v1.Order.Show:output_type -> shop.v1.OrderState
-	11, // 11: shop.v1.Sales.Add:output_type -> google.protobuf.Empty
-	11, // 12: shop.v1.Sales.Report:output_type -> google.protobuf.Empty
-	11, // 13: shop.v1.Endpoint.Deliver:output_type -> google.protobuf.Empty
-	8,  // [8:14] is the sub-list for method output_type
-	2,  // [2:8] is the sub-list for method input_type
-	2,  // [2:2] is the sub-list for extension type_name
-	2,  // [2:2] is the sub-list for extension extendee
-	0,  // [0:2] is the sub-list for field type_name
+	11, // 1: shop.v1.FulfilRequest.return_period:type_name -> google.protobuf.Duration
+	0,  // 2: shop.v1.FulfilResponse.status:type_name -> shop.v1.Status
+	2,  // 3: shop.v1.Order.Fulfil:input_type -> shop.v1.FulfilRequest
+	4,  // 4: shop.v1.Order.DecideRefund:input_type -> shop.v1.DecideRefundRequest
+	6,  // 5: shop.v1.Order.Show:input_type -> shop.v1.ShowRequest
+	8,  // 6: shop.v1.Sales.Add:input_type -> shop.v1.AddRequest
+	9,  // 7: shop.v1.Sales.Report:input_type -> shop.v1.ReportRequest
+	10, // 8: shop.v1.Endpoint.Deliver:input_type -> shop.v1.Webhook
+	3,  // 9: shop.v1.Order.Fulfil:output_type -> shop.v1.FulfilResponse
+	5,  // 10: shop.v1.Order.DecideRefund:output_type -> shop.v1.DecideRefundResponse
+	1,  // 11: shop.v1.Order.Show:output_type -> shop.v1.OrderState
+	12, // 12: shop.v1.Sales.Add:output_type -> google.protobuf.Empty
+	12, // 13: shop.v1.Sales.Report:output_type -> google.protobuf.Empty
+	12, // 14: shop.v1.Endpoint.Deliver:output_type -> google.protobuf.Empty
+	9,  // [9:15] is the sub-list for method output_type
+	3,  // [3:9] is the sub-list for method input_type
+	3,  // [3:3] is the sub-list for extension type_name
+	3,  // [3:3] is the sub-list for extension extendee
+	0,  // [0:3] is the sub-list for field type_name
 }
 
 func init() { file_shop_v1_shop_proto_init() }
@@ -636,7 +685,7 @@ func file_shop_v1_shop_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_shop_v1_shop_proto_rawDesc), len(file_shop_v1_shop_proto_rawDesc)),
 			NumEnums:      1,
-			NumMessages:   9,
+			NumMessages:   10,
 			NumExtensions: 0,
 			NumServices:   3,
 		},

@@ -19,23 +19,23 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// deletable is an order that DecideRefund deletes.
+// deletable is an actor that Add deletes.
 type deletable struct {
-	shopv1cajun.UnimplementedOrder
+	shopv1cajun.UnimplementedSales
 	self *cajun.Self
 }
 
-func (d *deletable) DecideRefund(ctx context.Context, _ *shopv1.DecideRefundRequest) (*shopv1.DecideRefundResponse, error) {
-	return new(shopv1.DecideRefundResponse), d.self.Delete(ctx)
+func (d *deletable) Add(ctx context.Context, _ *shopv1.AddRequest) error {
+	return d.self.Delete(ctx)
 }
 
-// orderCode is the process of an order.
-type orderCode func(p *cajun.Process[*deletable]) error
+// reportCode is the process Report.
+type reportCode func(p *cajun.Process[*deletable]) error
 
-func (f orderCode) Fulfil(p *cajun.Process[*deletable], _ *shopv1.FulfilRequest) error { return f(p) }
+func (f reportCode) Report(p *cajun.Process[*deletable], _ *shopv1.ReportRequest) error { return f(p) }
 
-// runOrder starts the process of an order, lets a minute pass, and calls after.
-func runOrder(t *testing.T, ends *endings, f orderCode, after func(shopv1cajun.OrderPid)) {
+// runReport starts that process, lets a minute pass, and calls after.
+func runReport(t *testing.T, ends *endings, f reportCode, after func(shopv1cajun.SalesPid)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		meta := memmeta.New()
@@ -43,14 +43,14 @@ func runOrder(t *testing.T, ends *endings, f orderCode, after func(shopv1cajun.O
 		defer records.Close()
 		defer meta.Close()
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithState(ends.wrap(records)), cajun.WithTransport(memlink.NewNetwork().Transport()),
-			shopv1cajun.HostOrder(func(self *cajun.Self, _ *shopv1.OrderState) (*deletable, error) { return &deletable{self: self}, nil }, f),
+			shopv1cajun.HostSales(func(self *cajun.Self, _ *shopv1.SalesState) (*deletable, error) { return &deletable{self: self}, nil }, f),
 			neutral.Options(t))
 		if err != nil {
 			t.Fatal(err)
 		}
 		defer node.Close()
-		pid := shopv1cajun.NewOrderPid(node, "1")
-		if err := pid.Fulfil(t.Context(), new(shopv1.FulfilRequest)); err != nil {
+		pid := shopv1cajun.NewSalesPid(node, "1")
+		if err := pid.Report(t.Context(), new(shopv1.ReportRequest)); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)
@@ -62,14 +62,14 @@ func runOrder(t *testing.T, ends *endings, f orderCode, after func(shopv1cajun.O
 // TestDeletionEndsStep checks that the context of a running step ends when the actor is deleted.
 func TestDeletionEndsStep(t *testing.T) {
 	ended := false
-	runOrder(t, new(endings), func(p *cajun.Process[*deletable]) error {
+	runReport(t, new(endings), func(p *cajun.Process[*deletable]) error {
 		return p.Step("call", func(ctx context.Context, _ string) error {
 			<-ctx.Done()
 			ended = true
 			return ctx.Err()
 		})
-	}, func(pid shopv1cajun.OrderPid) {
-		if _, err := pid.DecideRefund(context.Background(), new(shopv1.DecideRefundRequest)); err != nil {
+	}, func(pid shopv1cajun.SalesPid) {
+		if err := pid.Add(context.Background(), new(shopv1.AddRequest)); err != nil {
 			t.Error(err)
 		}
 		time.Sleep(time.Second)
@@ -83,7 +83,7 @@ func TestDeletionEndsStep(t *testing.T) {
 // TestNoStepAfterDeletion checks that no step follows the turn that deletes the actor.
 func TestNoStepAfterDeletion(t *testing.T) {
 	deleted := false
-	runOrder(t, new(endings), func(p *cajun.Process[*deletable]) error {
+	runReport(t, new(endings), func(p *cajun.Process[*deletable]) error {
 		if err := p.Turn("delete", func(ctx context.Context, d *deletable) error {
 			deleted = true
 			return d.self.Delete(ctx)
@@ -94,7 +94,7 @@ func TestNoStepAfterDeletion(t *testing.T) {
 			t.Error("a step has begun after the deletion of its actor")
 			return nil
 		})
-	}, func(shopv1cajun.OrderPid) {
+	}, func(shopv1cajun.SalesPid) {
 		if !deleted {
 			t.Error("the process has not run")
 		}
@@ -126,10 +126,10 @@ func (e *endings) commit(ctx context.Context, commits []state.Commit, next state
 // TestSleepAtTheEnd checks that nothing remains of a process whose last step is a sleep.
 func TestSleepAtTheEnd(t *testing.T) {
 	store := new(endings)
-	runOrder(t, store, func(p *cajun.Process[*deletable]) error {
+	runReport(t, store, func(p *cajun.Process[*deletable]) error {
 		p.Sleep("night", time.Millisecond)
 		return nil
-	}, func(shopv1cajun.OrderPid) {
+	}, func(shopv1cajun.SalesPid) {
 		if !store.seen || len(store.left) > 0 {
 			t.Errorf("the end of the process was stored: %v, and it leaves the steps %q", store.seen, store.left)
 		}

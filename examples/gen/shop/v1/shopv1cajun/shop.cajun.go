@@ -29,11 +29,13 @@ const OrderKind = "shop.v1.Order"
 // actor at a time. If a method returns an error, the runtime rolls back the
 // actor's state and returns the error to the caller.
 type Order interface {
-	// Fulfil takes the money, sends mails, and gives the money back if a person approves that.
+	// Fulfil takes the money, sends mails, and gives the money back if a person approves that. It runs once for each order.
 	//
-	// The method starts a durable workflow, which runs alongside the actor. The
-	// call returns once the start is persisted.
-	Fulfil(context.Context, *shopv1.FulfilRequest) error
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
+	Fulfil(context.Context, *shopv1.FulfilRequest) (*shopv1.FulfilResponse, error)
 
 	// DecideRefund is the answer of a person to a customer who returns the order. It fails if the return period is over.
 	//
@@ -59,7 +61,7 @@ type OrderHandlers interface {
 // OrderProcesses has the workflows of Order actors of the Go type A. They run
 // alongside the actor: see [cajun.Process].
 type OrderProcesses[A any] interface {
-	Fulfil(*cajun.Process[A], *shopv1.FulfilRequest) error
+	Fulfil(*cajun.Process[A], *shopv1.FulfilRequest) (*shopv1.FulfilResponse, error)
 }
 
 // HostOrder returns the option for a node that hosts Order actors. The runtime
@@ -71,7 +73,7 @@ type OrderProcesses[A any] interface {
 //	node, err := cajun.Start(ctx, shopv1cajun.HostOrder(newOrder, processes), ...)
 func HostOrder[A OrderHandlers](spawn func(*cajun.Self, *shopv1.OrderState) (A, error), processes OrderProcesses[A]) cajun.Option {
 	return cajun.HostWithState(orderKind, spawn,
-		cajun.HandleProcess(order_Fulfil, processes.Fulfil),
+		cajun.HandleProcessWithReply(order_Fulfil, processes.Fulfil),
 		cajun.Handle(order_DecideRefund, A.DecideRefund),
 		cajun.Handle(order_Show, A.Show),
 	)
@@ -93,15 +95,14 @@ var _ Order = OrderPid{}
 // argument from is a node, or the [cajun.Self] of the actor that makes the
 // calls.
 //
-//	err := shopv1cajun.NewOrderPid(node, key).Fulfil(ctx, req)
+//	reply, err := shopv1cajun.NewOrderPid(node, key).Fulfil(ctx, req)
 func NewOrderPid(from cajun.Caller, key string) OrderPid {
 	return OrderPid{cajun.NewPid(from, orderKind, key)}
 }
 
-// Fulfil calls [Order.Fulfil] with exactly-once delivery, without waiting for
-// the handler.
-func (p OrderPid) Fulfil(ctx context.Context, req *shopv1.FulfilRequest) error {
-	return order_Fulfil.Send(ctx, p.Pid, req)
+// Fulfil calls [Order.Fulfil] with exactly-once delivery.
+func (p OrderPid) Fulfil(ctx context.Context, req *shopv1.FulfilRequest) (*shopv1.FulfilResponse, error) {
+	return order_Fulfil.Call(ctx, p.Pid, req)
 }
 
 // DecideRefund calls [Order.DecideRefund] with exactly-once delivery.
@@ -127,8 +128,8 @@ func OrdersByKey(from cajun.Caller) cajun.StateQuery[OrderPid, string, *shopv1.O
 // the service gets new methods.
 type UnimplementedOrder struct{}
 
-func (UnimplementedOrder) Fulfil(context.Context, *shopv1.FulfilRequest) error {
-	return cajun.Unimplemented(OrderKind, "Fulfil")
+func (UnimplementedOrder) Fulfil(context.Context, *shopv1.FulfilRequest) (*shopv1.FulfilResponse, error) {
+	return nil, cajun.Unimplemented(OrderKind, "Fulfil")
 }
 
 func (UnimplementedOrder) DecideRefund(context.Context, *shopv1.DecideRefundRequest) (*shopv1.DecideRefundResponse, error) {
@@ -152,15 +153,17 @@ var (
 			"shop.v1.FulfilRequest.return_period": "How long the customer may return the order.",
 			"shop.v1.Order":                       "Order is an order of a customer. Its key is the number of the order.",
 			"shop.v1.Order.DecideRefund":          "DecideRefund is the answer of a person to a customer who returns the order. It fails if the return period is over.",
-			"shop.v1.Order.Fulfil":                "Fulfil takes the money, sends mails, and gives the money back if a person approves that.",
+			"shop.v1.Order.Fulfil":                "Fulfil takes the money, sends mails, and gives the money back if a person approves that. It runs once for each order.",
 			"shop.v1.Order.Show":                  "Show returns the state of the order.",
 		},
 	}
-	order_Fulfil = cajun.NewOneWay[*shopv1.FulfilRequest](orderKind, "Fulfil", cajun.MethodOptions{
+	order_Fulfil = cajun.NewMethod[*shopv1.FulfilRequest, *shopv1.FulfilResponse](orderKind, "Fulfil", cajun.MethodOptions{
 		Delivery:      guarantee.ExactlyOnce,
 		Retry:         guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Process:       true,
 		Version:       2,
 		OldestVersion: 1,
+		Once:          cajun.OnceEver,
 	})
 	order_DecideRefund = cajun.NewMethod[*shopv1.DecideRefundRequest, *shopv1.DecideRefundResponse](orderKind, "DecideRefund", cajun.MethodOptions{})
 	order_Show         = cajun.NewMethod[*shopv1.ShowRequest, *shopv1.OrderState](orderKind, "Show", cajun.MethodOptions{NoSideEffects: true})

@@ -711,7 +711,7 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\x05after\x18\x01 \x01(\x03R\x05after\"_\n" +
 	"\x04Page\x12,\n" +
 	"\aentries\x18\x01 \x03(\v2\x12.promises.v1.EntryR\aentries\x12)\n" +
-	"\x04next\x18\x02 \x01(\v2\x15.promises.v1.PositionR\x04next2\xec\a\n" +
+	"\x04next\x18\x02 \x01(\v2\x15.promises.v1.PositionR\x04next2\xfa\b\n" +
 	"\x04Cell\x129\n" +
 	"\x02Do\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\t\xb2\xfd\x1b\x05J\x03Act\x124\n" +
 	"\x03Get\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x03\x90\x02\x01\x128\n" +
@@ -723,6 +723,9 @@ const file_promises_v1_promises_proto_rawDesc = "" +
 	"\x04Line\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\x16\xb2\xfd\x1b\x12\"\x04\x12\x02\b\x01B\x04\b\x01 \x04J\x04Wait\x12B\n" +
 	"\x04Flow\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x018\x01\x12K\n" +
 	"\x03Job\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\x16\xb2\xfd\x1b\x12\"\x04\x12\x02\b\x018\x01B\x02\x10\x02J\x04Task\x12B\n" +
+	"\x06Single\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x0e\xb2\xfd\x1b\n" +
+	"\"\x04\x12\x02\b\x018\x01h\x01\x12H\n" +
+	"\x06Unique\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x14\xb2\xfd\x1b\x10\"\x04\x12\x02\b\x018\x01J\x04Onlyh\x02\x12B\n" +
 	"\x04Saga\x12\x14.promises.v1.Request\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\"\x04\x12\x02\b\x018\x01\x12E\n" +
 	"\x04Tree\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x13\xb2\xfd\x1b\x0f\"\x04\x12\x02\b\x018\x01J\x05Trunk\x12D\n" +
 	"\x04Twig\x12\x14.promises.v1.Request\x1a\x12.promises.v1.Reply\"\x12\xb2\xfd\x1b\x0e\"\x04\x12\x02\b\x018\x01B\x04\x10\x02 \x03\x12>\n" +
@@ -789,46 +792,50 @@ var file_promises_v1_promises_proto_depIdxs = []int32{
 	2,  // 14: promises.v1.Cell.Line:input_type -> promises.v1.Request
 	2,  // 15: promises.v1.Cell.Flow:input_type -> promises.v1.Request
 	2,  // 16: promises.v1.Cell.Job:input_type -> promises.v1.Request
-	2,  // 17: promises.v1.Cell.Saga:input_type -> promises.v1.Request
-	2,  // 18: promises.v1.Cell.Tree:input_type -> promises.v1.Request
-	2,  // 19: promises.v1.Cell.Twig:input_type -> promises.v1.Request
-	2,  // 20: promises.v1.Cell.Leaf:input_type -> promises.v1.Request
-	2,  // 21: promises.v1.Desk.Do:input_type -> promises.v1.Request
-	2,  // 22: promises.v1.Desk.Tell:input_type -> promises.v1.Request
-	4,  // 23: promises.v1.Desk.Note:input_type -> promises.v1.Proof
-	2,  // 24: promises.v1.Room.Do:input_type -> promises.v1.Request
-	2,  // 25: promises.v1.Room.Get:input_type -> promises.v1.Request
-	2,  // 26: promises.v1.Room.Tell:input_type -> promises.v1.Request
-	2,  // 27: promises.v1.Room.Input:input_type -> promises.v1.Request
-	2,  // 28: promises.v1.Room.Report:input_type -> promises.v1.Request
-	2,  // 29: promises.v1.Room.Tick:input_type -> promises.v1.Request
-	2,  // 30: promises.v1.Room.Audit:input_type -> promises.v1.Request
-	3,  // 31: promises.v1.Cell.Do:output_type -> promises.v1.Reply
-	3,  // 32: promises.v1.Cell.Get:output_type -> promises.v1.Reply
-	11, // 33: promises.v1.Cell.Entries:output_type -> promises.v1.Page
-	12, // 34: promises.v1.Cell.Tell:output_type -> google.protobuf.Empty
-	12, // 35: promises.v1.Cell.Hint:output_type -> google.protobuf.Empty
-	12, // 36: promises.v1.Cell.Try:output_type -> google.protobuf.Empty
-	12, // 37: promises.v1.Cell.Work:output_type -> google.protobuf.Empty
-	12, // 38: promises.v1.Cell.Line:output_type -> google.protobuf.Empty
-	12, // 39: promises.v1.Cell.Flow:output_type -> google.protobuf.Empty
-	12, // 40: promises.v1.Cell.Job:output_type -> google.protobuf.Empty
-	12, // 41: promises.v1.Cell.Saga:output_type -> google.protobuf.Empty
-	3,  // 42: promises.v1.Cell.Tree:output_type -> promises.v1.Reply
-	3,  // 43: promises.v1.Cell.Twig:output_type -> promises.v1.Reply
-	3,  // 44: promises.v1.Cell.Leaf:output_type -> promises.v1.Reply
-	3,  // 45: promises.v1.Desk.Do:output_type -> promises.v1.Reply
-	12, // 46: promises.v1.Desk.Tell:output_type -> google.protobuf.Empty
-	12, // 47: promises.v1.Desk.Note:output_type -> google.protobuf.Empty
-	3,  // 48: promises.v1.Room.Do:output_type -> promises.v1.Reply
-	3,  // 49: promises.v1.Room.Get:output_type -> promises.v1.Reply
-	12, // 50: promises.v1.Room.Tell:output_type -> google.protobuf.Empty
-	3,  // 51: promises.v1.Room.Input:output_type -> promises.v1.Reply
-	3,  // 52: promises.v1.Room.Report:output_type -> promises.v1.Reply
-	12, // 53: promises.v1.Room.Tick:output_type -> google.protobuf.Empty
-	12, // 54: promises.v1.Room.Audit:output_type -> google.protobuf.Empty
-	31, // [31:55] is the sub-list for method output_type
-	7,  // [7:31] is the sub-list for method input_type
+	2,  // 17: promises.v1.Cell.Single:input_type -> promises.v1.Request
+	2,  // 18: promises.v1.Cell.Unique:input_type -> promises.v1.Request
+	2,  // 19: promises.v1.Cell.Saga:input_type -> promises.v1.Request
+	2,  // 20: promises.v1.Cell.Tree:input_type -> promises.v1.Request
+	2,  // 21: promises.v1.Cell.Twig:input_type -> promises.v1.Request
+	2,  // 22: promises.v1.Cell.Leaf:input_type -> promises.v1.Request
+	2,  // 23: promises.v1.Desk.Do:input_type -> promises.v1.Request
+	2,  // 24: promises.v1.Desk.Tell:input_type -> promises.v1.Request
+	4,  // 25: promises.v1.Desk.Note:input_type -> promises.v1.Proof
+	2,  // 26: promises.v1.Room.Do:input_type -> promises.v1.Request
+	2,  // 27: promises.v1.Room.Get:input_type -> promises.v1.Request
+	2,  // 28: promises.v1.Room.Tell:input_type -> promises.v1.Request
+	2,  // 29: promises.v1.Room.Input:input_type -> promises.v1.Request
+	2,  // 30: promises.v1.Room.Report:input_type -> promises.v1.Request
+	2,  // 31: promises.v1.Room.Tick:input_type -> promises.v1.Request
+	2,  // 32: promises.v1.Room.Audit:input_type -> promises.v1.Request
+	3,  // 33: promises.v1.Cell.Do:output_type -> promises.v1.Reply
+	3,  // 34: promises.v1.Cell.Get:output_type -> promises.v1.Reply
+	11, // 35: promises.v1.Cell.Entries:output_type -> promises.v1.Page
+	12, // 36: promises.v1.Cell.Tell:output_type -> google.protobuf.Empty
+	12, // 37: promises.v1.Cell.Hint:output_type -> google.protobuf.Empty
+	12, // 38: promises.v1.Cell.Try:output_type -> google.protobuf.Empty
+	12, // 39: promises.v1.Cell.Work:output_type -> google.protobuf.Empty
+	12, // 40: promises.v1.Cell.Line:output_type -> google.protobuf.Empty
+	12, // 41: promises.v1.Cell.Flow:output_type -> google.protobuf.Empty
+	12, // 42: promises.v1.Cell.Job:output_type -> google.protobuf.Empty
+	3,  // 43: promises.v1.Cell.Single:output_type -> promises.v1.Reply
+	3,  // 44: promises.v1.Cell.Unique:output_type -> promises.v1.Reply
+	12, // 45: promises.v1.Cell.Saga:output_type -> google.protobuf.Empty
+	3,  // 46: promises.v1.Cell.Tree:output_type -> promises.v1.Reply
+	3,  // 47: promises.v1.Cell.Twig:output_type -> promises.v1.Reply
+	3,  // 48: promises.v1.Cell.Leaf:output_type -> promises.v1.Reply
+	3,  // 49: promises.v1.Desk.Do:output_type -> promises.v1.Reply
+	12, // 50: promises.v1.Desk.Tell:output_type -> google.protobuf.Empty
+	12, // 51: promises.v1.Desk.Note:output_type -> google.protobuf.Empty
+	3,  // 52: promises.v1.Room.Do:output_type -> promises.v1.Reply
+	3,  // 53: promises.v1.Room.Get:output_type -> promises.v1.Reply
+	12, // 54: promises.v1.Room.Tell:output_type -> google.protobuf.Empty
+	3,  // 55: promises.v1.Room.Input:output_type -> promises.v1.Reply
+	3,  // 56: promises.v1.Room.Report:output_type -> promises.v1.Reply
+	12, // 57: promises.v1.Room.Tick:output_type -> google.protobuf.Empty
+	12, // 58: promises.v1.Room.Audit:output_type -> google.protobuf.Empty
+	33, // [33:59] is the sub-list for method output_type
+	7,  // [7:33] is the sub-list for method input_type
 	7,  // [7:7] is the sub-list for extension type_name
 	7,  // [7:7] is the sub-list for extension extendee
 	0,  // [0:7] is the sub-list for field type_name

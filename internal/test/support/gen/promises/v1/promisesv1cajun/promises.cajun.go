@@ -99,6 +99,22 @@ type Cell interface {
 	// in a queue of the actor; see [cajun.QueueOf].
 	Job(context.Context, *promisesv1.Request) error
 
+	// These reply with Request.number.
+	//
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
+	Single(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
+	// Unique handles calls of the method promises.v1.Cell.Unique.
+	//
+	// The method starts a durable workflow, and returns its reply. If the call
+	// ends first, the workflow continues, and a retry with the same idempotency
+	// key waits for it again. A parent workflow uses [cajun.Await]. A handler
+	// cannot call it.
+	Unique(context.Context, *promisesv1.Request) (*promisesv1.Reply, error)
+
 	// These run the programs of package trees. Request.plan is the number of the program.
 	//
 	// The method starts a durable workflow, which runs alongside the actor. The
@@ -147,6 +163,8 @@ type CellHandlers interface {
 type CellProcesses[A any] interface {
 	Flow(*cajun.Process[A], *promisesv1.Request) error
 	Job(*cajun.Process[A], *promisesv1.Request) error
+	Single(*cajun.Process[A], *promisesv1.Request) (*promisesv1.Reply, error)
+	Unique(*cajun.Process[A], *promisesv1.Request) (*promisesv1.Reply, error)
 	Saga(*cajun.Process[A], *promisesv1.Request) error
 	Tree(*cajun.Process[A], *promisesv1.Request) (*promisesv1.Reply, error)
 	Twig(*cajun.Process[A], *promisesv1.Request) (*promisesv1.Reply, error)
@@ -172,6 +190,8 @@ func HostCell[A CellHandlers](spawn func(*cajun.Self, *promisesv1.CellState) (A,
 		cajun.HandleOneWay(cell_Line, A.Line),
 		cajun.HandleProcess(cell_Flow, processes.Flow),
 		cajun.HandleProcess(cell_Job, processes.Job),
+		cajun.HandleProcessWithReply(cell_Single, processes.Single),
+		cajun.HandleProcessWithReply(cell_Unique, processes.Unique),
 		cajun.HandleProcess(cell_Saga, processes.Saga),
 		cajun.HandleProcessWithReply(cell_Tree, processes.Tree),
 		cajun.HandleProcessWithReply(cell_Twig, processes.Twig),
@@ -254,6 +274,16 @@ func (p CellPid) Flow(ctx context.Context, req *promisesv1.Request) error {
 // handler.
 func (p CellPid) Job(ctx context.Context, req *promisesv1.Request) error {
 	return cell_Job.Send(ctx, p.Pid, req)
+}
+
+// Single calls [Cell.Single] with exactly-once delivery.
+func (p CellPid) Single(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return cell_Single.Call(ctx, p.Pid, req)
+}
+
+// Unique calls [Cell.Unique] with exactly-once delivery.
+func (p CellPid) Unique(ctx context.Context, req *promisesv1.Request) (*promisesv1.Reply, error) {
+	return cell_Unique.Call(ctx, p.Pid, req)
 }
 
 // Saga calls [Cell.Saga] with exactly-once delivery, without waiting for the
@@ -356,6 +386,14 @@ func (UnimplementedCell) Job(context.Context, *promisesv1.Request) error {
 	return cajun.Unimplemented(CellKind, "Job")
 }
 
+func (UnimplementedCell) Single(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(CellKind, "Single")
+}
+
+func (UnimplementedCell) Unique(context.Context, *promisesv1.Request) (*promisesv1.Reply, error) {
+	return nil, cajun.Unimplemented(CellKind, "Unique")
+}
+
 func (UnimplementedCell) Saga(context.Context, *promisesv1.Request) error {
 	return cajun.Unimplemented(CellKind, "Saga")
 }
@@ -379,11 +417,12 @@ var (
 		Name:   CellKind,
 		Schema: &promisesv1.File_promises_v1_promises_proto,
 		MethodAliases: map[string][]string{
-			"Do":   {"Act"},
-			"Job":  {"Task"},
-			"Line": {"Wait"},
-			"Tree": {"Trunk"},
-			"Try":  {"Attempt"},
+			"Do":     {"Act"},
+			"Job":    {"Task"},
+			"Line":   {"Wait"},
+			"Tree":   {"Trunk"},
+			"Try":    {"Attempt"},
+			"Unique": {"Only"},
 		},
 		Indexes: []cajun.Index{
 			{Name: "1:int", Fields: "last"},
@@ -395,6 +434,7 @@ var (
 			"promises.v1.Cell":           "Cell has all features. Its handlers run the plan that their request names. The test changes the options of the kind for each history.",
 			"promises.v1.Cell.Do":        "The methods with an alias store their work and their replies under another name than their own.",
 			"promises.v1.Cell.Saga":      "These run the programs of package trees. Request.plan is the number of the program.",
+			"promises.v1.Cell.Single":    "These reply with Request.number.",
 			"promises.v1.Request.number": "Identifies the request. It is 0 for Get, because watches only share the replies of equal requests.",
 		},
 	}
@@ -423,6 +463,18 @@ var (
 		Delivery: guarantee.ExactlyOnce,
 		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
 		Queue:    &cajun.QueueOptions{AtOnce: 2},
+	})
+	cell_Single = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](cellKind, "Single", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Process:  true,
+		Once:     cajun.OnceWhileOpen,
+	})
+	cell_Unique = cajun.NewMethod[*promisesv1.Request, *promisesv1.Reply](cellKind, "Unique", cajun.MethodOptions{
+		Delivery: guarantee.ExactlyOnce,
+		Retry:    guarantee.RetryPolicy{MaxBackoff: time.Second},
+		Process:  true,
+		Once:     cajun.OnceEver,
 	})
 	cell_Saga = cajun.NewOneWay[*promisesv1.Request](cellKind, "Saga", cajun.MethodOptions{
 		Delivery: guarantee.ExactlyOnce,
@@ -461,6 +513,8 @@ func (cellPidMethods) List() []any {
 		CellPid{}.Line,
 		CellPid{}.Flow,
 		CellPid{}.Job,
+		CellPid{}.Single,
+		CellPid{}.Unique,
 		CellPid{}.Saga,
 		CellPid{}.Tree,
 		CellPid{}.Twig,
