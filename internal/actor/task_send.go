@@ -96,7 +96,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		if o.Task.Kind.SetsTimer() && e.deletes() {
 			return afterDelete("the timer")
 		}
-		change, fail := tasks.AddOwn(o.Task.Kind, m, storedtask.Origin{Attempt: c.storedTask, Pending: len(e.changes)})
+		change, fail := tasks.AddOwn(o.Task.Kind, m, e.origin(c))
 		if fail == nil {
 			e.changes = append(e.changes, change)
 		}

@@ -169,8 +169,12 @@ func testTimers(t *testing.T, b *browser) {
 	p.press("Run now")
 	p.press("Run now")
 	p.sees("Run now: done.")
+	p.press("Remove")
+	p.sees("Only the application can set it again")
+	p.press("Remove")
+	p.sees("Remove: done.")
 	want := []string{"pause bank.v1.Account/acc-001/interest", "resume bank.v1.Account/acc-001/interest",
-		"skip bank.v1.Account/acc-001/interest", "run bank.v1.Account/acc-001/interest"}
+		"skip bank.v1.Account/acc-001/interest", "run bank.v1.Account/acc-001/interest", "remove bank.v1.Account/acc-001/interest"}
 	if got := s.Changes(); !slices.Equal(got, want) {
 		t.Errorf("changes %q, want %q", got, want)
 	}

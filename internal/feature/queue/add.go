@@ -42,7 +42,7 @@ func (m *Method) Add(a feature.Actor, t *Turn, message *statev1.Message, from st
 		message.Method = m.NameInUse(r.Journal)
 		return r.enqueue(t, m.Rules, message, from)
 	}
-	from.Pending = len(t.Changes)
+	from.Pending = t.Changes
 	change, fail := r.AddOwn(link.TaskAccept, message, from)
 	if fail == nil {
 		t.Changes = append(t.Changes, change)

@@ -55,11 +55,17 @@ func parse(cron, zone string, load func(zone string) (*time.Location, error)) (*
 
 // Restore reads the result of String.
 func Restore(text string) (*Calendar, error) {
-	end := strings.LastIndexByte(text, ' ')
-	if end < 0 {
+	cron, zone := Split(text)
+	if zone == "" {
 		return nil, fmt.Errorf("the calendar %q has no time zone", text)
 	}
-	return build(text[:end], strings.Fields(text[:end]), text[end+1:], time.LoadLocation)
+	return build(cron, strings.Fields(cron), zone, time.LoadLocation)
+}
+
+// Split returns the cron expression and the time zone in a result of String.
+func Split(text string) (cron, zone string) {
+	cron, zone, _ = strings.CutLast(text, " ")
+	return cron, zone
 }
 
 // build returns the calendar with the fields of the expression cron.

@@ -2,6 +2,7 @@ package storedtask
 
 import (
 	"log/slog"
+	"slices"
 	"testing"
 	"time"
 
@@ -45,7 +46,7 @@ func newRules(t *testing.T) (Rules, journal.Writer) {
 func TestLimitsOfOwnTasks(t *testing.T) {
 	r, writer := newRules(t)
 	add := func(task link.TaskKind, timer string, pending int) (journal.Change, bool) {
-		change, fail := r.AddOwn(task, &statev1.Message{Method: "M", Timer: timer, DueNanos: 5}, Origin{Pending: pending})
+		change, fail := r.AddOwn(task, &statev1.Message{Method: "M", Timer: timer, DueNanos: 5}, Origin{Pending: slices.Repeat(journal.Pending{journal.RemoveInbox(0)}, pending)})
 		return change, fail == nil
 	}
 	timer, _ := add(link.TaskSchedule, "old", 0)

@@ -10,7 +10,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/task/timer"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -27,37 +26,6 @@ func ifStored(do func()) func(error) {
 			do()
 		}
 	}
-}
-
-// ChangeTimer pauses, resumes, skips or runs a timer. callID is that of the request.
-func (r Rules) ChangeTimer(task link.Task, callID string) ([]journal.Change, *rpc.Failure) {
-	row := r.Journal.TimerNamed(task.Name)
-	now := r.now()
-	if row == nil {
-		return nil, nil
-	}
-	if task.Kind != link.TaskRunTimer {
-		next, err := timer.Change(row, task.Kind, now, r.NextNumber())
-		if err != nil {
-			return nil, r.UnreadableTimer(task.Name, err)
-		}
-		return []journal.Change{journal.PutTimer(task.Name, next)}, nil
-	}
-	// The actor accepts the call as a message. So the due times stay the same, and a pause does not matter.
-	m := row.GetMessage()
-	fail := r.RoomInInbox(0)
-	if fail == nil {
-		fail = r.RoomFor(proto.Size(m))
-	}
-	if fail != nil {
-		return nil, fail
-	}
-	changes := []journal.Change{journal.PutInbox(r.NextNumber(),
-		&statev1.StoredTask{Message: m, Sender: callID, CallId: callID, DueNanos: now, Ticks: 1})}
-	if row.GetEveryNanos() == 0 {
-		changes = append(changes, journal.RemoveTimer(task.Name))
-	}
-	return changes, nil
 }
 
 // ChangeProcess cancels or retries a process, allows its steps, or ends its wait.

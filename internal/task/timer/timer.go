@@ -120,7 +120,7 @@ func Pause(row *statev1.StoredTask) {
 	row.Retry = retry
 }
 
-// Change returns the row after an operator has paused or resumed the timer, or has skipped its next call. It returns nil if
+// Change returns the row after the timer was paused or resumed, or has skipped its next call. It returns nil if
 // the timer makes no further call.
 func Change(row *statev1.StoredTask, change link.TaskKind, now int64, sequence uint64) (*statev1.StoredTask, error) {
 	paused := journal.IsPaused(row)

@@ -241,12 +241,29 @@ func (d *description) effect(hides bool, secrets secrets) (e *effectv1.Effect, o
 	return e, ofStates
 }
 
+// typeOfTimerChange returns the type of a task that changes a timer which is set. For other tasks, it is unspecified.
+func typeOfTimerChange(task link.TaskKind) effectv1.Task_Type {
+	switch task {
+	case link.TaskUnschedule:
+		return effectv1.Task_TYPE_REMOVE_TIMER
+	case link.TaskPauseTimer:
+		return effectv1.Task_TYPE_PAUSE_TIMER
+	case link.TaskResumeTimer:
+		return effectv1.Task_TYPE_RESUME_TIMER
+	case link.TaskSkipTimer:
+		return effectv1.Task_TYPE_SKIP_TIMER
+	case link.TaskRunTimer:
+		return effectv1.Task_TYPE_TRIGGER_TIMER
+	}
+	return effectv1.Task_TYPE_UNSPECIFIED
+}
+
 func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver, secrets secrets) *effectv1.Task {
 	m := previewed.GetMessage()
 	if m == nil {
 		return describeStatement(w, previewed.GetStatement(), secrets)
 	}
-	t := &effectv1.Task{Type: effectv1.Task_TYPE_MESSAGE, Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
+	t := &effectv1.Task{Kind: nameOf(to.kind), Key: m.GetKey(), Timer: m.GetTimer()}
 	t.Receivers = outbox.DescribeAudience(m.GetAudience())
 	if len(m.GetAudience().GetKeys()) > 0 {
 		keys := slices.Clone(m.GetAudience().GetKeys())
@@ -255,10 +272,11 @@ func describeTask(w *difference.Writer, previewed *linkv1.ShownTask, to receiver
 		}
 		t.Receivers = "the keys " + strings.Join(keys, ", ")
 	}
-	if link.TaskKind(m.GetTask()) == link.TaskUnschedule {
-		t.Type = effectv1.Task_TYPE_REMOVE_TIMER
+	t.Type = typeOfTimerChange(link.TaskKind(m.GetTask()))
+	if t.Type != effectv1.Task_TYPE_UNSPECIFIED {
 		return t
 	}
+	t.Type = effectv1.Task_TYPE_MESSAGE
 	t.Method = m.GetMethod()
 	if to.method == nil {
 		w.IsIncomplete = true

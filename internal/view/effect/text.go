@@ -91,6 +91,14 @@ func taskLine(t *effectv1.Task) string {
 		return "sets the timer " + quoteUnlessWord(t.GetTimer()) + " " + t.GetDue() + ": " + call
 	case effectv1.Task_TYPE_REMOVE_TIMER:
 		return "removes the timer " + quoteUnlessWord(t.GetTimer()) + " of " + call
+	case effectv1.Task_TYPE_PAUSE_TIMER:
+		return "pauses its timer " + quoteUnlessWord(t.GetTimer())
+	case effectv1.Task_TYPE_RESUME_TIMER:
+		return "resumes its timer " + quoteUnlessWord(t.GetTimer())
+	case effectv1.Task_TYPE_SKIP_TIMER:
+		return "skips a call of its timer " + quoteUnlessWord(t.GetTimer())
+	case effectv1.Task_TYPE_TRIGGER_TIMER:
+		return "triggers its timer " + quoteUnlessWord(t.GetTimer())
 	case effectv1.Task_TYPE_SET_QUEUE_LIMITS:
 		return "sets the limits of its queue " + t.GetMethod() + ": " + t.GetLimits()
 	case effectv1.Task_TYPE_CANCEL_PROCESSES:

@@ -157,6 +157,7 @@ func (c *Cluster) ChangeTimer(ctx context.Context, r *adminv1.ChangeTimerRequest
 		adminv1.TimerChange_TIMER_CHANGE_RESUME: link.TaskResumeTimer,
 		adminv1.TimerChange_TIMER_CHANGE_SKIP:   link.TaskSkipTimer,
 		adminv1.TimerChange_TIMER_CHANGE_RUN:    link.TaskRunTimer,
+		adminv1.TimerChange_TIMER_CHANGE_REMOVE: link.TaskRemoveTimer,
 	}[r.GetChange()]
 	if !known {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a timer", r.GetChange()).Err()

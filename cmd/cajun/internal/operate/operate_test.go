@@ -180,6 +180,8 @@ func TestChanges(t *testing.T) {
 		{"timers continue -y Account/acc-1 statement", 0, "is resumed.", []string{"resume bank.v1.Account/acc-1/statement"}},
 		{"timers skip -y Account/acc-1 interest", 0, "has skipped", []string{"skip bank.v1.Account/acc-1/interest"}},
 		{"timers run -y Account/acc-1 interest -o json", 0, `"found": true`, []string{"run bank.v1.Account/acc-1/interest"}},
+		{"timers remove Account/acc-1 interest", 1, "add --yes", nil},
+		{"timers remove -y Account/acc-1 interest", 0, "is removed.", []string{"remove bank.v1.Account/acc-1/interest"}},
 		{"timers run -y Account/acc-1 other", 1, "has no timer other", nil},
 		{"processes cancel Account/acc-1 Fulfil", 1, "add --yes", nil},
 		{"processes cancel Account/acc-1 Fulfil --yes", 0, "ran, because --compensate was not set.", []string{"cancel bank.v1.Account/acc-1/4"}},

@@ -231,12 +231,12 @@ func (c clock) deadLetters(letters []*adminv1.DeadLetter) (all []finding) {
 	return byReason(all)
 }
 
-// pausedTimers returns the methods whose timers an operator has paused.
+// pausedTimers returns the methods whose timers are paused.
 func pausedTimers(timers []*adminv1.Timer) (all []finding) {
 	for _, t := range timers {
 		method := t.GetKind() + " " + t.GetMethod()
 		all = append(all, finding{Type: "paused_timers", What: method, alike: method, Waiting: 1,
-			Why: "an operator has paused the timer: cajun timers resume continues it"})
+			Why: "the timer is paused: cajun timers resume continues it"})
 	}
 	return byReason(all)
 }

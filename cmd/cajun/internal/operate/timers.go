@@ -17,9 +17,10 @@ func newTimers(g *globals) *cobra.Command {
 	var most limit
 	cmd := &cobra.Command{
 		Use:   "timers [KIND[/KEY]]",
-		Short: "List, pause, resume, skip or run durable timers",
+		Short: "List, pause, resume, skip, run or remove durable timers",
 		Long: `List the durable timers of all actors, of an actor type (kind), or of one actor. The subcommands
-change one timer. Their changes persist even if the application sets its timers on every start.`,
+change one timer. Except for a removal, their changes persist even if the application sets its timers
+on every start.`,
 		Example: `  cajun timers Account
   cajun timers pause Account/acc-1 interest
   cajun timers run Account/acc-1 interest`,
@@ -56,9 +57,15 @@ requires the Bulk permission.`,
 			question: "Skip the next call of %s?", done: "has skipped its next call",
 		},
 		{
-			use: "run", short: "Fire a timer now", change: adminv1.TimerChange_TIMER_CHANGE_RUN,
+			use: "run", aliases: []string{"trigger"}, short: "Fire a timer now", change: adminv1.TimerChange_TIMER_CHANGE_RUN,
 			long:     "Fire a timer now, even if it is paused. Later calls stay on schedule. A one-shot timer is removed.",
 			question: "Make the call of %s now?", done: "calls now",
+		},
+		{
+			use: "remove", short: "Remove a timer", change: adminv1.TimerChange_TIMER_CHANGE_REMOVE,
+			long: `Remove a timer, with its calls that wait in a queue. A running call continues. The timer comes back
+if the application sets it again, so pause it instead to stop it for good.`,
+			question: "Remove %s? Only the application can set it again.", done: "is removed",
 		},
 	} {
 		sub := verb.command(g)

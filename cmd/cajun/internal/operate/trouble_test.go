@@ -96,7 +96,7 @@ func TestWaitingReasons(t *testing.T) {
 	why := []string{
 		"WHY", "does not answer", "the store is full", "its lease has expired", "broken cable", "moving to n3", "Pay has run for 1h",
 		"a transaction", "lease of its node", "its shard moves to n3", "no handler runs",
-		`the step "charge" runs`, "an operator has paused the timer",
+		`the step "charge" runs`, "the timer is paused",
 	}
 	lines := strings.Split(strings.TrimSpace(stdout), "\n")
 	if code != 0 || stderr != "" || len(lines) != len(want) {

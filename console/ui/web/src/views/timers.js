@@ -9,6 +9,7 @@ const changes = {
   RESUME: ["Resume", "If the timer is overdue, it fires immediately, once for all missed times. To avoid that, skip it first."],
   SKIP: ["Skip", "The timer skips its next or overdue call. A one-shot timer is removed."],
   RUN: ["Run now", "The timer fires immediately. Later calls stay on schedule. A one-shot timer is removed."],
+  REMOVE: ["Remove", "The timer is removed, with its calls that wait in a queue. Only the application can set it again."],
 }
 
 const change = (timer, to) => {
@@ -18,6 +19,7 @@ const change = (timer, to) => {
     title: `${action}: the timer ${name} of ${keyText(key)}?`,
     text: [effect],
     action,
+    danger: to === "REMOVE",
     method: "ChangeTimer",
     request: { kind, key, name, change: `TIMER_CHANGE_${to}` },
     done: reply => (reply.found ? `${action}: done.` : `${keyText(key)} no longer has the timer ${name}.`),
@@ -25,7 +27,7 @@ const change = (timer, to) => {
 }
 
 const Actions = ({ timer, ask }) => html`<span class="buttons">
-  ${[timer.paused ? "RESUME" : "PAUSE", "SKIP", "RUN"].map(
+  ${[timer.paused ? "RESUME" : "PAUSE", "SKIP", "RUN", "REMOVE"].map(
     to => html`<button disabled=${!timer.key} title=${timer.key ? undefined : "You do not have permission to view keys."}
       onClick=${() => ask(change(timer, to))}>${changes[to][0]}</button>`,
   )}
