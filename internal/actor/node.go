@@ -86,8 +86,7 @@ type Config struct {
 	Seam seam.Seam
 	// Metrics is nil without metrics.
 	Metrics *telemetry.Recorder
-	// Tracer is nil without traces.
-	Tracer *telemetry.Tracer
+	Tracer  *telemetry.Tracer
 	// LogsKeys is true if log lines may contain the keys of actors.
 	LogsKeys bool
 	Logger   *slog.Logger

@@ -212,6 +212,11 @@ func (c *call) measure(r rpc.Result, now time.Time) {
 
 // spanSubject describes a call in its span.
 func (c *call) spanSubject() telemetry.Subject {
-	return telemetry.Subject{Kind: c.method.spec.Kind.Name, Method: c.method.spec.Name, Key: c.activation.self.key,
-		ID: c.logID(), OneWay: c.method.spec.OneWay, Step: c.storedTask.Step}
+	s := telemetry.Subject{Kind: c.method.spec.Kind.Name, Method: c.method.spec.Name, Key: c.activation.self.key,
+		OneWay: c.method.spec.OneWay, Step: c.storedTask.Step, ByTimer: c.origin == originTimer || c.storedTask.MadeBy != "",
+		IsWatched: c.isWatched()}
+	if c.activation.shard.node.Tracer.HasSpan(c.Headers) { // other calls with headers do not pay for the text
+		s.ID = c.logID()
+	}
+	return s
 }

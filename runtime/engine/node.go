@@ -54,7 +54,7 @@ type Parts struct {
 	declared map[string]map[declared.Part]*statev1.StateSchema
 	schemas  schema.Publisher
 	metrics  *telemetry.Recorder // nil without metrics
-	tracer   *telemetry.Tracer   // nil without traces
+	tracer   *telemetry.Tracer
 	stalled  stall.Board
 	input    *budget.Budget
 	// The parts below are nil until the node has joined the cluster.

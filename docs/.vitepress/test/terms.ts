@@ -14,6 +14,7 @@ export const terms: Record<string, string[]> = {
   homes: ['partition key', 'co-location', 'tenant'],
   live: ['live query'],
   realtime: ['write-behind', 'presence', 'singleton', 'digital twin', 'receive timeout', 'multiplayer'],
+  interceptors: ['interceptor', 'baggage'],
   websocket: ['WebSocket'],
   history: ['audit log'],
   preview: ['dry run'],

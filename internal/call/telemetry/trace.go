@@ -3,6 +3,7 @@ package telemetry
 import (
 	"context"
 	"strings"
+	"sync"
 
 	"connectrpc.com/connect/v2"
 	"go.opentelemetry.io/otel"
@@ -16,9 +17,13 @@ import (
 // system is the name of the framework in the attributes of spans.
 const system = "cajun"
 
-// Tracer makes the spans of a node. A nil Tracer makes none.
+// Tracer makes the spans of a node, and carries the contexts of OpenTelemetry from callers to handlers. A nil Tracer does neither.
 type Tracer struct {
-	tracer trace.Tracer
+	// tracer is nil if the provider makes no spans.
+	tracer     trace.Tracer
+	propagator propagation.TextMapPropagator
+	// carriers has an *injected for each call of Inject, so that a call without a trace allocates nothing.
+	carriers sync.Pool
 	// withKeys is true if spans contain the keys of actors.
 	withKeys bool
 	// client and producer are the options of the spans of calls. They have no attributes, because these would cost more
@@ -26,7 +31,7 @@ type Tracer struct {
 	client, producer []trace.SpanStartOption
 }
 
-// NewTracer returns a tracer, or nil if the provider makes no spans. Without a provider, the global one is used.
+// NewTracer returns a tracer with the global propagators. Without a provider, the global one is used.
 func NewTracer(provider trace.TracerProvider, withKeys bool) *Tracer {
 	if provider == nil {
 		provider = otel.GetTracerProvider()
@@ -37,12 +42,16 @@ func NewTracer(provider trace.TracerProvider, withKeys bool) *Tracer {
 	parent := trace.NewSpanContext(trace.SpanContextConfig{TraceID: trace.TraceID{1}, SpanID: trace.SpanID{1}})
 	_, span := t.Start(trace.ContextWithRemoteSpanContext(context.Background(), parent), "cajun.start")
 	if span.SpanContext().SpanID() == parent.SpanID() || !span.SpanContext().IsValid() {
-		return nil
+		t = nil
 	}
-	return &Tracer{tracer: t, withKeys: withKeys,
+	return &Tracer{tracer: t, propagator: withTraceContext(otel.GetTextMapPropagator()), withKeys: withKeys,
+		carriers: sync.Pool{New: func() any { return new(injected) }},
 		client:   []trace.SpanStartOption{trace.WithSpanKind(trace.SpanKindClient)},
 		producer: []trace.SpanStartOption{trace.WithSpanKind(trace.SpanKindProducer)}}
 }
+
+// MakesSpans reports whether the provider makes spans.
+func (t *Tracer) MakesSpans() bool { return t != nil && t.tracer != nil }
 
 // Subject is what a span is about.
 type Subject struct {
@@ -53,6 +62,8 @@ type Subject struct {
 	Step string
 	// OneWay is true for a call without a reply. Its span follows the conventions for messages.
 	OneWay bool
+	// ByTimer is true if a timer has started the work, and IsWatched for an evaluation of a watch.
+	ByTimer, IsWatched bool
 }
 
 // attributes returns the attributes of a span. The operation is used for one-way calls.
@@ -85,19 +96,16 @@ type Span struct {
 	isTurn bool
 }
 
-// IsUnsampled reports whether ctx belongs to a trace that is not sampled. Its calls have no spans.
-func IsUnsampled(ctx context.Context) bool {
+// isUnsampled reports whether ctx belongs to a trace that is not sampled. Its calls have no spans.
+func isUnsampled(ctx context.Context) bool {
 	parent := trace.SpanContextFromContext(ctx)
 	return parent.IsValid() && !parent.IsSampled()
 }
 
 // StartCall begins the span of a call if its trace is sampled. The parent is the span of ctx, or the one of the
 // headers. Without both, the call begins a trace, unless a handler makes it: the trace of the handler is not sampled
-// then. A trace of headers from outside gets only a link, see FromOutside. The headers that StartCall returns carry the
-// trace to the actor.
-func (t *Tracer) StartCall(ctx context.Context, s Subject, headers map[string]string, byHandler bool) (
-	context.Context, map[string]string, *Span,
-) {
+// then. A trace of headers from outside gets only a link, see FromOutside.
+func (t *Tracer) StartCall(ctx context.Context, s Subject, headers map[string]string, byHandler bool) (context.Context, *Span) {
 	inner := ctx
 	parent := trace.SpanContextFromContext(ctx)
 	var foreign []trace.SpanStartOption
@@ -110,10 +118,10 @@ func (t *Tracer) StartCall(ctx context.Context, s Subject, headers map[string]st
 		parent = trace.SpanContextFromContext(inner)
 	}
 
-	isUnsampled := parent.IsValid() && !parent.IsSampled()
+	hasUnsampledParent := parent.IsValid() && !parent.IsSampled()
 	isInUntracedHandler := !parent.IsValid() && byHandler
-	if isUnsampled || isInUntracedHandler {
-		return ctx, nil, nil
+	if hasUnsampledParent || isInUntracedHandler {
+		return ctx, nil
 	}
 	name := s.Kind + "/" + s.Method
 	options := t.client
@@ -126,12 +134,10 @@ func (t *Tracer) StartCall(ctx context.Context, s Subject, headers map[string]st
 	}
 	inner, span := t.tracer.Start(inner, name, options...)
 	if !span.SpanContext().IsSampled() {
-		return ctx, nil, nil
+		return ctx, nil
 	}
 	span.SetAttributes(t.attributes(s, semconv.MessagingOperationTypeSend)...)
-	carrier := make(propagation.MapCarrier)
-	propagation.TraceContext{}.Inject(inner, carrier)
-	return inner, carrier, &Span{span: span, tracer: t}
+	return inner, &Span{span: span, tracer: t}
 }
 
 type outsideKey struct{}
@@ -149,7 +155,7 @@ func FromOutside(ctx context.Context, header string) (context.Context, string) {
 
 // StartTransaction begins the span of a function of Atomically if its trace is sampled. Otherwise it returns ctx.
 func (t *Tracer) StartTransaction(ctx context.Context) (context.Context, *Span) {
-	if t == nil || IsUnsampled(ctx) {
+	if !t.MakesSpans() || isUnsampled(ctx) {
 		return ctx, nil
 	}
 	inner, span := t.tracer.Start(ctx, "cajun.atomically")
@@ -159,16 +165,18 @@ func (t *Tracer) StartTransaction(ctx context.Context) (context.Context, *Span) 
 	return inner, &Span{span: span, tracer: t}
 }
 
-// StartTurn begins the span of a turn if the headers of its call belong to a sampled trace. Otherwise it returns ctx.
-// A stored call gets a link to the span that has stored it. A timer also begins a trace of its own, because it can run
-// for years.
-func (t *Tracer) StartTurn(ctx context.Context, s Subject, headers map[string]string, isStored, isTimer bool) (
-	context.Context, *Span,
-) {
-	if t == nil || !isSampled(headers[traceparent]) {
+// StartTurn returns the context of a turn or a step, with all that the headers of its call carry. It begins a span if they belong to a
+// sampled trace. A stored call gets a link to the span that has stored it. What a timer has started also begins a trace of its own,
+// because a timer can run for years.
+func (t *Tracer) StartTurn(ctx context.Context, s Subject, headers map[string]string, isStored, _ bool) (context.Context, *Span) {
+	if t == nil || len(headers) == 0 {
 		return ctx, nil
 	}
-	ctx = propagation.TraceContext{}.Extract(ctx, propagation.MapCarrier(headers))
+	ctx = t.extract(ctx, headers, s.IsWatched)
+	if !t.HasSpan(headers) {
+		return ctx, nil
+	}
+
 	name := s.Kind + "/" + s.Method
 	kind := trace.SpanKindServer
 	var options []trace.SpanStartOption
@@ -179,13 +187,18 @@ func (t *Tracer) StartTurn(ctx context.Context, s Subject, headers map[string]st
 	if isStored {
 		options = append(options, trace.WithLinks(trace.LinkFromContext(ctx)))
 	}
-	if isTimer {
+	if s.ByTimer {
 		options = append(options, trace.WithNewRoot())
 	}
 	options = append(options, trace.WithSpanKind(kind),
 		trace.WithAttributes(t.attributes(s, semconv.MessagingOperationTypeProcess)...))
 	ctx, span := t.tracer.Start(ctx, name, options...)
 	return ctx, &Span{span: span, tracer: t, isTurn: true}
+}
+
+// HasSpan reports whether the turn of a call with these headers gets a span.
+func (t *Tracer) HasSpan(headers map[string]string) bool {
+	return t.MakesSpans() && isSampled(headers[traceparent])
 }
 
 // End ends the span. The code is 0 for a success.

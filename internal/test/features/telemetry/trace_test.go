@@ -16,16 +16,16 @@ import (
 
 var subject = telemetry.Subject{Kind: "bank.v1.Account", Method: "Pay", Key: "alice"}
 
-// TestNoTracer checks that a provider without a function costs nothing.
+// TestNoTracer checks that a node asks no provider without a function for spans.
 func TestNoTracer(t *testing.T) {
-	if telemetry.NewTracer(nil, false) != nil {
+	if telemetry.NewTracer(nil, false).MakesSpans() {
 		t.Error("there is a tracer without a provider")
 	}
-	if telemetry.NewTracer(noop.NewTracerProvider(), false) != nil {
+	if telemetry.NewTracer(noop.NewTracerProvider(), false).MakesSpans() {
 		t.Error("there is a tracer for a provider that does nothing")
 	}
 	for _, s := range []sdk.Sampler{sdk.AlwaysSample(), sdk.NeverSample(), sdk.ParentBased(sdk.AlwaysSample())} {
-		if telemetry.NewTracer(sdk.NewTracerProvider(sdk.WithSampler(s)), false) == nil {
+		if !telemetry.NewTracer(sdk.NewTracerProvider(sdk.WithSampler(s)), false).MakesSpans() {
 			t.Errorf("there is no tracer for a provider with the sampler %s", s.Description())
 		}
 	}
@@ -55,7 +55,8 @@ func TestStatus(t *testing.T) {
 	tracer := telemetry.NewTracer(sdk.NewTracerProvider(sdk.WithSpanProcessor(recorder)), false)
 	for code := connect.CodeCanceled; code <= connect.CodeUnauthenticated; code++ {
 		recorder.Reset()
-		_, headers, call := tracer.StartCall(t.Context(), subject, nil, false)
+		ctx, call := tracer.StartCall(t.Context(), subject, nil, false)
+		_, headers := tracer.Inject(ctx, nil)
 		_, turn := tracer.StartTurn(t.Context(), subject, headers, false, false)
 		turn.End(code, "no")
 		call.End(code, "no")

@@ -159,6 +159,7 @@ var imports = map[string]string{
 	"otlptracegrpc":    "go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc",
 	"pgmeta":           "github.com/cajun-go/cajun/metadata/pgmeta",
 	"pgstate":          "github.com/cajun-go/cajun/state/pgstate",
+	"proto":            "google.golang.org/protobuf/proto",
 	"processcheck":     "github.com/cajun-go/cajun/processcheck",
 	"shopv1":           "example.com/bank/gen/shop/v1",
 	"guarantee":        "github.com/cajun-go/cajun/guarantee",

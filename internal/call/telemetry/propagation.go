@@ -1,0 +1,101 @@
+package telemetry
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"go.opentelemetry.io/otel/baggage"
+	"go.opentelemetry.io/otel/propagation"
+
+	"github.com/cajun-go/cajun/link"
+)
+
+// This file puts what the propagators of OpenTelemetry carry into the headers of a call, and takes it out again for the handler.
+
+// baggageHeader is the header of W3C Baggage.
+const baggageHeader = "baggage"
+
+// withTraceContext returns the propagators that a program has configured, together with W3C Trace Context, which the spans and the logs of
+// a node rely on. If the program has none, it gets the default of OpenTelemetry's specification.
+func withTraceContext(configured propagation.TextMapPropagator) propagation.TextMapPropagator {
+	switch fields := configured.Fields(); {
+	case len(fields) == 0: // a propagator need not list its fields
+		return propagation.NewCompositeTextMapPropagator(propagation.TraceContext{}, propagation.Baggage{}, configured)
+	case slices.Contains(fields, traceparent):
+		return configured
+	}
+	return propagation.NewCompositeTextMapPropagator(configured, propagation.TraceContext{})
+}
+
+// hasBaggageKey marks a context whose baggage is also in a header. Calls inherit that header, so Inject has to empty it if the program has
+// removed the baggage.
+type hasBaggageKey struct{}
+
+// injected collects the headers of propagators. It allocates no map until it gets one.
+type injected struct{ headers map[string]string }
+
+func (c *injected) Get(name string) string { return carried(c.headers).Get(name) }
+func (c *injected) Keys() []string         { return carried(c.headers).Keys() }
+
+// Set leaves out a header that the link cannot send, because no call depends on it.
+func (c *injected) Set(name, value string) {
+	isSendable := max(len(name), len(value)) <= link.MaxText && utf8.ValidString(name) && utf8.ValidString(value)
+	if !isSendable {
+		return
+	}
+	if c.headers == nil {
+		c.headers = make(map[string]string)
+	}
+	c.headers[strings.ToLower(name)] = value
+}
+
+// carried shows the headers of a call to propagators. Their names have no case, as in HTTP. It is read-only.
+type carried map[string]string
+
+func (c carried) Get(name string) string { return c[strings.ToLower(name)] }
+func (c carried) Keys() []string         { return slices.Collect(maps.Keys(c)) }
+func (c carried) Set(string, string)     {}
+
+// Inject returns the headers of a call together with those that the propagators take from ctx, which replace equal names. It returns nil if
+// there is nothing to add, or no room. The calls of an outbound interceptor inherit the headers, so it gets the returned context.
+func (t *Tracer) Inject(ctx context.Context, headers map[string]string) (context.Context, map[string]string) {
+	c := t.carriers.Get().(*injected)
+	t.propagator.Inject(ctx, c)
+	if c.headers[baggageHeader] != "" {
+		ctx = context.WithValue(ctx, hasBaggageKey{}, true)
+	} else if ctx.Value(hasBaggageKey{}) != nil {
+		c.Set(baggageHeader, "")
+	}
+	all := c.headers
+	c.headers = nil
+	t.carriers.Put(c)
+	if all == nil {
+		return ctx, nil
+	}
+
+	for name, value := range headers {
+		if _, isInjected := all[name]; !isInjected {
+			all[name] = value
+		}
+	}
+	if len(all) > link.MaxHeaders {
+		return ctx, nil
+	}
+	return ctx, all
+}
+
+// extract returns ctx with what the headers of a call carry. The evaluation of a watch gets only the trace. Its result may serve other
+// readers unless the handler asks for a header, and nobody notices a read of the context.
+func (t *Tracer) extract(ctx context.Context, headers map[string]string, isWatched bool) context.Context {
+	if isWatched {
+		return propagation.TraceContext{}.Extract(ctx, carried(headers))
+	}
+	ctx = t.propagator.Extract(ctx, carried(headers))
+	if headers[baggageHeader] != "" && baggage.FromContext(ctx).Len() > 0 {
+		ctx = context.WithValue(ctx, hasBaggageKey{}, true)
+	}
+	return ctx
+}
