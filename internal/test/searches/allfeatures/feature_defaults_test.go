@@ -36,7 +36,7 @@ func (catalog) Defaults() feature {
 
 // mayStartProcess reports whether the start of a process is on its way to a cell. That is a turn with an effect, but without a run.
 func (w *world) mayStartProcess(key string) bool {
-	return (w.ledger != nil && w.ledger.MayStart(key)) || slices.ContainsFunc(w.requests, func(q *request) bool {
+	return w.onceCells[key] || (w.ledger != nil && w.ledger.MayStart(key)) || slices.ContainsFunc(w.requests, func(q *request) bool {
 		return q.to == key && (q.way == wayFlow || q.way == wayJob) && q.effect() == nil
 	})
 }

@@ -48,6 +48,7 @@ type onceRun struct {
 // Once starts workflows with the option once from clients and handlers, and asks for their results.
 func (catalog) Once() feature {
 	return feature{40, []promise{onceWhileOpen, onceEver, resultIsReply, startIsFound}, func(w *world, _ *rand.Rand) {
+		w.onceCells = make(map[string]bool)
 		w.addStep(1, drawOnceStart)
 		w.addOperation(2, askForResult)
 		w.checks = append(w.checks, func() {
@@ -68,7 +69,10 @@ func (w *world) mayHaveEnded(key string, m moment) bool {
 }
 
 func (w *world) newOnceStart(id onceID) (request *promisesv1.Request) {
-	w.locked(func() { request = &promisesv1.Request{Number: int64(w.note("start with once:", id))} })
+	w.locked(func() {
+		w.onceCells[id.key] = true
+		request = &promisesv1.Request{Number: int64(w.note("start with once:", id))}
+	})
 	return request
 }
 

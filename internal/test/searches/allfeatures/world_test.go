@@ -59,8 +59,9 @@ type world struct {
 	rooms *rooms
 	// versions is nil without the feature Versions. It has the version of new workflows, by the machine and the index in workflows.
 	versions [][]int
-	// onceRuns has the workflows of the feature Once. trace.mu guards it.
-	onceRuns []onceRun
+	// onceRuns has the workflows of the feature Once, and onceCells the cells that it has sent a start. trace.mu guards both.
+	onceRuns  []onceRun
+	onceCells map[string]bool
 	// holds has the times in which operators may have held each cell.
 	holds map[string][]*hold
 	// newFolder returns a folder that is removed after the history.
