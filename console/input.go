@@ -2,6 +2,7 @@ package console
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"connectrpc.com/connect/v2/connecthttp"
 
 	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -83,10 +85,18 @@ func (b timedBody) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// readAhead is the outermost interceptor of the API, all of whose methods take one message.
+// readAhead is the outermost interceptor of the API, all of whose methods take one message. It cuts errors, which can quote that.
 func readAhead(next connect.ServerFunc) connect.ServerFunc {
 	return func(ctx context.Context, spec connect.Spec, stream connect.ServerStream) error {
-		return next(ctx, spec, aheadStream{stream, input.RequestOf(ctx)})
+		err := next(ctx, spec, aheadStream{stream, input.RequestOf(ctx)})
+		e, isConnect := errors.AsType[*connect.Error](err)
+		if !isConnect {
+			return err
+		}
+		if text := rpc.ClientText(e.Message()); text != e.Message() {
+			return rpc.Reworded(e, text, e.Details())
+		}
+		return err
 	}
 }
 

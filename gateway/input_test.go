@@ -3,11 +3,13 @@ package gateway_test
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -23,6 +25,7 @@ import (
 	vaultv1 "github.com/cajun-go/cajun/gateway/internal/gen/vault/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/vault/v1/vaultv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -240,6 +243,81 @@ func TestClientsWithoutPermissionGiveWay(t *testing.T) {
 			got.want(t, http.StatusTooManyRequests, "resource_exhausted", "memory")
 		default:
 			t.Error("the stalled request still waits")
+		}
+	})
+}
+
+func TestSlowBodiesHoldNoSlots(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o, _ := socketOffice(t)
+		h := socketHandler(o.Node(0), gateway.WithMaxRequests(1), gateway.WithPreviews())
+		const add = `{"desk":"a","amount":1}`
+		for _, path := range []string{"/desk.v1.Desk/Add", "/preview/desk.v1.Desk/Add"} {
+			body, sender := io.Pipe()
+			slow := make(chan *httptest.ResponseRecorder)
+			go func() { slow <- postBody(h, path, "application/json", body) }()
+			synctest.Wait()
+			wantAnswer(t, "beside "+path, postBody(h, "/desk.v1.Desk/Add", "application/json", strings.NewReader(add)), 200, "sum")
+
+			release := o.block()
+			go postBody(h, "/keys/b/desk.v1.Desk/Try", "application/json", strings.NewReader(strings.TrimPrefix(blocking, `,"request":`)))
+			synctest.Wait()
+			_, _ = io.WriteString(sender, add)
+			_ = sender.Close()
+			wantAnswer(t, path+" in a full gateway", <-slow, http.StatusTooManyRequests, "maximum number of requests")
+			release()
+			synctest.Wait()
+		}
+	})
+}
+
+// TestRequestPathSurvivesDamagedBodies checks that each damaged request gets a short answer, and that no memory stays charged.
+func TestRequestPathSurvivesDamagedBodies(t *testing.T) {
+	const text = `{"any":{"@type":"type.googleapis.com/vault.v1.Values","mask":"a,b"},"struct":{"a":[1,null,{"b":"\u00fc"}]},"owner":"a"}`
+	envelope := func(flags byte, message []byte) []byte {
+		return append(binary.BigEndian.AppendUint32([]byte{flags}, uint32(len(message))), message...)
+	}
+	encoded := binaryOf(t, text)
+	forms := []struct {
+		contentType string
+		body        []byte
+		headers     []string
+	}{
+		{"application/json", []byte(text), nil},
+		{"application/proto", encoded, nil},
+		{"application/json", gzipped(t, []byte(text)), []string{"Content-Encoding", "gzip"}},
+		{"application/grpc-web+json", envelope(0, []byte(text)), nil},
+		{"application/grpc-web", envelope(1, gzipped(t, encoded)), []string{"Grpc-Encoding", "gzip"}},
+	}
+	eachVaultGateway(t, func(t *testing.T, _ *cajun.Node, h http.Handler) {
+		random := seed.For(t)
+		const alphabet = "{}[]\":,\\ 0\x00\x01\x0a\x0b\x7f\x80\xff"
+		executed := 0
+		for range 400 {
+			form := forms[random.IntN(len(forms))]
+			body := slices.Clone(form.body)
+			at := random.IntN(len(body))
+			switch c := alphabet[random.IntN(len(alphabet))]; random.IntN(4) {
+			case 0:
+				body = body[:at]
+			case 1:
+				body = slices.Insert(body, at, bytes.Repeat([]byte{c}, 1<<random.IntN(17))...)
+			case 2:
+				body[at] = c
+			}
+
+			w := postBody(h, putPath, form.contentType, bytes.NewReader(body), form.headers...)
+			switch outcome := w.Header().Get(gateway.OutcomeHeader); {
+			case outcome == "":
+				executed++
+			case w.Body.Len()+len(w.Header().Get("Grpc-Message")) > 50<<10:
+				t.Errorf("%.200q gets an error of %d bytes", body, w.Body.Len())
+			case outcome != "NOT_EXECUTED" && !strings.Contains(w.Body.String()+w.Header().Get("Grpc-Message"), "reply cannot be sent"):
+				t.Errorf("%.200q gets %s: %.200s", body, outcome, w.Body)
+			}
+		}
+		if executed < 50 || executed > 300 {
+			t.Errorf("%d of 400 requests were executed", executed)
 		}
 	})
 }

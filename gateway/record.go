@@ -23,6 +23,9 @@ func record(h *handler, from http.ResponseWriter, r *http.Request, a address, d 
 	defer t.end()
 	full := t.input.Begin(h.budget, from, r, t)
 	defer t.input.End()
+	if outer, isSent := from.(*transfer); isSent {
+		t.input.Slot = outer.place
+	}
 
 	if full != nil {
 		h.fail(t, r, refusalOf(full))

@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	reflectionv1 "github.com/cajun-go/cajun/gateway/internal/gen/cajun/gateway/reflection/v1"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // methods returns the reflection service of gRPC in its two versions, which have equal messages.
@@ -46,7 +47,7 @@ func (r reflection) serve(ctx context.Context, _ connect.Spec, stream connect.Se
 		response, err := r.answer(request, sent)
 		if err != nil {
 			response = &reflectionv1.ReflectionResponse{MessageResponse: &reflectionv1.ReflectionResponse_ErrorResponse{
-				ErrorResponse: &reflectionv1.Failure{ErrorCode: int32(connect.CodeOf(err)), ErrorMessage: err.Error()}}}
+				ErrorResponse: &reflectionv1.Failure{ErrorCode: int32(connect.CodeOf(err)), ErrorMessage: rpc.ClientText(err.Error())}}}
 		}
 		response.ValidHost = request.GetHost()
 		response.OriginalRequest = request

@@ -148,6 +148,18 @@ func (p *place) releaseSlot() {
 	}
 }
 
+// Return implements input.Slot. Otherwise clients that send slowly could hold all slots, even without any permission.
+func (p *place) Return() { p.releaseSlot() }
+
+// Retake implements input.Slot.
+func (p *place) Retake() error {
+	p.hasSlot = p.slots.take(p.method)
+	if !p.hasSlot {
+		return noSlotError()
+	}
+	return nil
+}
+
 // release returns everything.
 func (p *place) release() {
 	p.releaseSlot()

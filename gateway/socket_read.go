@@ -34,13 +34,16 @@ type frameReader struct {
 	buffer  []byte
 	// frameCharge is for a frame that is larger than buffer, until it is parsed. headersCharge is for request.
 	frameCharge, headersCharge budget.Charge
+	// headerRoom is the memory that is charged for request. It never shrinks, so that a full gateway still takes a new token.
+	headerRoom int64
 	// slowRead runs from the first byte of a frame to its last.
 	slowRead *time.Timer
 }
 
 // readFrames handles frames until the socket ends.
 func (s *socket) readFrames() {
-	r := &frameReader{socket: s, buffer: make([]byte, 0, smallFrame), frameCharge: s.client.NewCharge(), headersCharge: s.client.NewCharge()}
+	r := &frameReader{socket: s, buffer: make([]byte, 0, smallFrame), frameCharge: s.client.NewCharge(), headersCharge: s.client.NewCharge(),
+		headerRoom: s.firstHeaderRoom()}
 	r.slowRead = time.AfterFunc(s.config.transferTimeout, func() {
 		s.end(closeWith(statusTooSlow, "a frame took longer than %v to arrive: send smaller frames", s.config.transferTimeout))
 	})
@@ -207,9 +210,12 @@ func (r *frameReader) setHeaders(text json.RawMessage, size int) error {
 		return closeWith(websocket.StatusPolicyViolation, "%v", err)
 	}
 
-	r.headersCharge.Release()
-	if r.headersCharge.Keep(input.HeaderBytes(request.Header)) != nil {
-		return closeWith(websocket.StatusTryAgainLater, noMemoryText)
+	growth := input.HeaderBytes(request.Header) - r.headerRoom
+	if growth > 0 {
+		if r.headersCharge.Keep(growth) != nil {
+			return closeWith(websocket.StatusTryAgainLater, noMemoryText)
+		}
+		r.headerRoom += growth
 	}
 
 	isFirst := r.request == nil

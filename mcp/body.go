@@ -5,8 +5,11 @@ import (
 	"fmt"
 	"net/http"
 
+	"connectrpc.com/connect/v2"
+
 	"github.com/cajun-go/cajun/internal/base/budget"
 	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // readBody returns the body of a request, after it has charged what the SDK and the tools decode of it. Otherwise it writes the refusal.
@@ -17,17 +20,21 @@ func (s *server) readBody(w http.ResponseWriter, r *http.Request) (body []byte, 
 		err = input.ChargeJSON(input.ChargeOf(r.Context()), body)
 	}
 
+	refusal := input.Refusal(err)
+	if refusal == nil {
+		refusal, _ = errors.AsType[*connect.Error](err) // that of the gateway
+	}
 	switch {
-	case errors.Is(err, budget.ErrFull):
-		w.Header().Set("Retry-After", "1")
-		w.Header().Set("Connection", "close") // the rest of the body is unread
-		http.Error(w, input.Refusal(err).Message(), http.StatusTooManyRequests)
 	case errors.Is(err, budget.ErrTooLarge):
-		http.Error(w, input.Refusal(err).Message(), http.StatusRequestEntityTooLarge)
+		http.Error(w, refusal.Message(), http.StatusRequestEntityTooLarge)
+	case refusal != nil:
+		w.Header().Set("Retry-After", "1")
+		w.Header().Set("Connection", "close") // the rest of the body may be unread
+		http.Error(w, refusal.Message(), http.StatusTooManyRequests)
 	case !isWhole:
-		http.Error(w, fmt.Sprintf("the request has more than %d bytes, or came too slowly", s.MaxMessage()), http.StatusRequestEntityTooLarge)
+		http.Error(w, fmt.Sprintf("the request has more than %d bytes, or has not arrived whole", s.MaxMessage()), http.StatusRequestEntityTooLarge)
 	case err != nil:
-		http.Error(w, fmt.Sprintf("nothing was done, because the request is invalid: %.1000v", err), http.StatusBadRequest)
+		http.Error(w, rpc.ClientText("nothing was done, because the request is invalid: "+err.Error()), http.StatusBadRequest)
 	default:
 		return body, true
 	}

@@ -43,7 +43,7 @@ func send(t *testing.T, h http.Handler, want int, method, url, body string, head
 	}
 	h.ServeHTTP(w, r)
 	if w.Code != want {
-		t.Errorf("%s %s %q: got %d %.200s, want %d", method, body, headers, w.Code, w.Body, want)
+		t.Errorf("%s %.300s %q: got %d %.200s, want %d", method, body, headers, w.Code, w.Body, want)
 	}
 	return w
 }

@@ -6,6 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"strconv"
@@ -28,6 +29,8 @@ const (
 	versionHeader = "Mcp-Protocol-Version"
 	// exchangeHeader leads from a message to its HTTP request, because the SDK passes on only the headers.
 	exchangeHeader = "Cajun-Exchange"
+	// maxSentName bounds the names of methods and tools in a request, in bytes.
+	maxSentName = 1024
 )
 
 // server serves the tools of one gateway. It keeps nothing about calls, so each gateway can take each request. Only older clients that
@@ -109,12 +112,15 @@ func (s *server) route(e *exchange, body []byte) (status int, why error) {
 	var m struct {
 		Method string
 		Params struct {
+			Name         string
 			Capabilities struct{ Elicitation json.RawMessage }
 		}
 	}
 	_ = json.Unmarshal(body, &m) // the SDK reports what is wrong
 	id := e.Header.Get(sessionHeader)
 	switch {
+	case len(m.Method) > maxSentName, len(m.Params.Name) > maxSentName: // the errors of the SDK would repeat them
+		return http.StatusBadRequest, fmt.Errorf("nothing was done, because a name in the request has more than %d bytes", maxSentName)
 	case e.refusal != nil && m.Method == "tools/list":
 		return statusOf(e.refusal), e.refusal
 	case id == "" && (m.Method != "initialize" || m.Params.Capabilities.Elicitation == nil || s.asksOperators):

@@ -16,14 +16,18 @@ const (
 	inputPart = 3
 	// minInput is the smallest budget, in bytes. It has room for one request of the largest size.
 	minInput = 32 << 20
+	// unknownMachine is the memory of a system that does not tell it, in bytes.
+	unknownMachine = 4 << 30
 )
 
 // newInputBudget returns the budget for a limit from the configuration, or 0. Without any limit, the machine's memory is the limit.
 func newInputBudget(option int64) *budget.Budget {
 	gauge := memory.ProcessGauge(os.DirFS("/"))
-	return budget.New(func() int64 {
-		limit := cmp.Or(memory.Limit(gauge, option), int64(machine.TotalMemory()))
-		return max(limit/inputPart, minInput)
+	installed := int64(machine.TotalMemory())
+	return budget.New(func() budget.Room {
+		reading := gauge.Read()
+		limit := cmp.Or(reading.Limit(option), installed, unknownMachine)
+		return budget.Room{Bytes: max(limit/inputPart, minInput), IsHeapFull: reading.IsFull(limit)}
 	})
 }
 

@@ -42,8 +42,14 @@ func Limit(g Gauge, option int64) int64 {
 	if g == nil {
 		return option
 	}
-	return marksOf(g.Read(), option).limit
+	return g.Read().Limit(option)
 }
+
+// Limit is the function Limit for one reading.
+func (r Reading) Limit(option int64) int64 { return marksOf(r, option).limit }
+
+// IsFull reports whether the memory without garbage has reached the part of a limit above which the collector takes too much time.
+func (r Reading) IsFull(limit int64) bool { return r.Live+r.Runtime > limit/100*mostLive }
 
 // add lowers the marks to those of a limit. foreign is the memory outside of the runtime that counts for it.
 func (m *marks) add(r Reading, source string, limit, foreign int64) {

@@ -26,8 +26,15 @@ const (
 	smallShare   = 8
 )
 
-// sizePeriod is how long a budget keeps its size before it asks again.
-const sizePeriod = time.Second
+// roomPeriod is how long a budget keeps its Room before it asks again.
+const roomPeriod = 100 * time.Millisecond
+
+// Room is the memory that a budget has.
+type Room struct {
+	Bytes int64
+	// IsHeapFull refuses all large charges. Calls can outlast their requests in mailboxes, where nobody charges them.
+	IsHeapFull bool
+}
 
 var (
 	// ErrFull says that a charge does not fit now.
@@ -38,20 +45,22 @@ var (
 
 // Budget is the memory for all clients of a node. It is safe for concurrent use, and so are its clients and their charges.
 type Budget struct {
-	sizeOf func() int64
+	measure func() Room
 
-	mu      sync.Mutex
-	size    int64
-	sizedAt time.Time
+	mu         sync.Mutex
+	room       Room
+	measuredAt time.Time
 	// used is the sum of all charges, and idle that of the idle clients.
 	used, idle int64
 	// idlers is the head of a ring of the idle clients. Its next one has been idle for longest.
 	idlers Client
 }
 
-// New returns a budget of size() bytes. It follows changes of that value, and never calls size concurrently.
-func New(size func() int64) *Budget {
-	b := &Budget{sizeOf: size}
+// New returns a budget that follows the results of measure, which it never calls concurrently.
+func New(measure func() Room) *Budget {
+	b := &Budget{measure: measure}
+	b.room = measure()
+	b.measuredAt = time.Now()
 	b.idlers.previous = &b.idlers
 	b.idlers.next = &b.idlers
 	return b
@@ -61,25 +70,31 @@ func New(size func() int64) *Budget {
 func (b *Budget) Use() (used, size int64) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
+	b.renewRoom()
 	return b.used, b.share(smallShare)
+}
+
+// renewRoom measures the room if its value is old.
+func (b *Budget) renewRoom() {
+	invariant.Held(&b.mu)
+
+	if time.Since(b.measuredAt) >= roomPeriod {
+		b.room = b.measure()
+		b.measuredAt = time.Now()
+	}
 }
 
 // share returns some eighths of the size.
 func (b *Budget) share(eighths int64) int64 {
 	invariant.Held(&b.mu)
-
-	if time.Since(b.sizedAt) >= sizePeriod {
-		b.size = b.sizeOf()
-		b.sizedAt = time.Now()
-	}
-	return b.size / 8 * eighths
+	return b.room.Bytes / 8 * eighths
 }
 
 // evictSurplus takes the memory of idle clients until the rest fits. The caller has to end them, after it has unlocked.
 func (b *Budget) evictSurplus() (evicted []Evictable) {
 	invariant.Held(&b.mu)
 
-	for b.used > b.size && b.idlers.next != &b.idlers {
+	for b.used > b.room.Bytes && b.idlers.next != &b.idlers {
 		c := b.idlers.next
 		c.close()
 		evicted = append(evicted, c.owner)

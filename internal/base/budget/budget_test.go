@@ -16,7 +16,7 @@ type evictFunc func()
 
 func (f evictFunc) Evict() { f() }
 
-func fixed() *Budget { return New(func() int64 { return size }) }
+func fixed() *Budget { return New(func() Room { return Room{Bytes: size} }) }
 
 // fill takes charges of new clients until that fails, and returns their sum.
 func fill(b *Budget, bytes int64, take func(*Charge, int64) error) (sum int64) {
@@ -64,13 +64,22 @@ func TestLongestIdleClientGoesFirst(t *testing.T) {
 	}
 }
 
+func TestFullHeapRefusesOnlyLargeCharges(t *testing.T) {
+	charge := New(func() Room { return Room{Bytes: size, IsHeapFull: true} }).NewClient(nil).NewCharge()
+	small := charge.Add(Small)
+	large := charge.Add(1)
+	if small != nil || large != ErrFull {
+		t.Errorf("a small charge got %v, and a large one %v", small, large)
+	}
+}
+
 func TestSizeFollowsTheLimit(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		limit := int64(size)
-		b := New(func() int64 { return limit })
+		b := New(func() Room { return Room{Bytes: limit} })
 		b.Use()
 		limit *= 2
-		time.Sleep(sizePeriod)
+		time.Sleep(roomPeriod)
 		if _, got := b.Use(); got != limit {
 			t.Errorf("the size is %d, want %d", got, limit)
 		}

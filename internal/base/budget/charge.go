@@ -33,6 +33,7 @@ func (c *Charge) Add(bytes int64) error {
 		return nil
 	}
 	return c.change(func(b *Budget) error {
+		b.renewRoom()
 		isLarge := c.client.held+bytes > Small
 		room := b.share(smallShare)
 		if isLarge {
@@ -42,7 +43,7 @@ func (c *Charge) Add(bytes int64) error {
 		switch {
 		case isLarge && c.held+bytes > room:
 			return ErrTooLarge
-		case b.used-b.idle+bytes > room:
+		case b.used-b.idle+bytes > room, isLarge && b.room.IsHeapFull:
 			return ErrFull
 		}
 		c.count(bytes, 0)

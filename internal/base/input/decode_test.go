@@ -83,7 +83,7 @@ func TestChargeCoversHeap(t *testing.T) {
 			if strings.HasPrefix(form, "dynamic") {
 				to = dynamicpb.NewMessage(d)
 			}
-			client := budget.New(func() int64 { return 1 << 30 }).NewClient(nil)
+			client := budget.New(func() budget.Room { return budget.Room{Bytes: 1 << 30} }).NewClient(nil)
 			charge := client.NewCharge()
 			text := []byte(s.json)
 			before := liveHeap()
@@ -142,7 +142,7 @@ func TestDepthIsTheSameInBothEncodings(t *testing.T) {
 
 func TestNothingIsDecodedWithoutRoom(t *testing.T) {
 	for name, s := range wideSamples(20_000) {
-		charge := budget.New(func() int64 { return 0 }).NewClient(nil).NewCharge()
+		charge := budget.New(func() budget.Room { return budget.Room{} }).NewClient(nil).NewCharge()
 		to := s.message.ProtoReflect().New().Interface()
 		inJSON := UnmarshalJSON(&charge, protojson.UnmarshalOptions{}, []byte(s.json), to)
 		inBinary := UnmarshalBinary(&charge, nil, s.binary(t), to.ProtoReflect().Descriptor(), to)

@@ -74,6 +74,7 @@ func (l *Listener) Accept() (net.Conn, error) {
 		c.client.Wait()
 		if l.Most > 0 {
 			l.replaceOldest(c)
+			c.charge = l.Budget.NewClient(nil).NewCharge() // never idle, or a full budget would evict probes
 			c.charge.Force(l.bytes)
 			return c, nil
 		}
@@ -272,5 +273,6 @@ func (c *Conn) Close() error {
 	err := c.Conn.Close()
 	c.listener.forget(c)
 	c.client.Close()
+	c.charge.Release()
 	return err
 }

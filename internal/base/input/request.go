@@ -39,6 +39,9 @@ type Request struct {
 	// Type is the type of the message if the codec gets one that keeps the bytes as unknown fields. Otherwise it may be nil.
 	Type protoreflect.MessageDescriptor
 
+	// Slot is nil, or something scarce that the request does not need while it waits for its body.
+	Slot Slot
+
 	// client is idle while the request waits for its body, or for its response to be taken.
 	client *budget.Client
 	// head is for the request with its headers, and message for the body and the decoded message.
@@ -53,6 +56,13 @@ type Request struct {
 	mu                   sync.Mutex
 	controller           http.ResponseController
 	isFinishing, isEnded bool
+}
+
+// Slot is a place among the requests that a server runs at once.
+type Slot interface {
+	Return()
+	// Retake returns the refusal of a request that cannot go on.
+	Retake() error
 }
 
 // Begin charges a request, whose body it will read from body. Call End afterwards, also after an error.
@@ -238,6 +248,9 @@ func (q *Request) fill(n int) {
 		return
 	}
 
+	if q.Slot != nil {
+		q.Slot.Return()
+	}
 	q.client.Wait()
 	for len(q.ahead) < n && q.err == nil {
 		q.ahead, q.err = Grow(&q.message, q.ahead, q.likelyLength(n))
@@ -248,8 +261,14 @@ func (q *Request) fill(n int) {
 		read, q.err = q.body.Read(q.ahead[len(q.ahead):min(cap(q.ahead), n)])
 		q.ahead = q.ahead[:len(q.ahead)+read]
 	}
-	if err := q.client.Work(); err != nil {
-		q.err = err
+
+	refusal := q.client.Work()
+	if refusal == nil && q.Slot != nil {
+		refusal = q.Slot.Retake()
+	}
+	if refusal != nil {
+		q.ahead = nil
+		q.err = refusal
 	}
 }
 
