@@ -80,7 +80,7 @@ export interface CallOptions {
 
 export interface CallError extends Omit<WatchError, "restarted"> {
   /** A retry is safe after "NOT_EXECUTED" and "NOT_COMMITTED". It is missing if a stream has lost its connection. */
-  outcome?: "NOT_EXECUTED" | "NOT_COMMITTED" | "MAYBE_EXECUTED" | "ANSWERED";
+  outcome?: "NOT_EXECUTED" | "NOT_COMMITTED" | "MAYBE_EXECUTED" | "ANSWERED" | "KEPT";
   /** The seconds to wait after load shedding. */
   retryAfter?: number;
   /** True if a stream is being opened again, so events may be missing. A call that you make now reaches the actor after the opening. */

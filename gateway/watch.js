@@ -29,7 +29,7 @@ function isRefusal(failure) {
   return ["invalid_argument", "permission_denied", "unauthenticated"].includes(failure.code);
 }
 function isExpiry(failure) {
-  return failure?.code === "unauthenticated" && failure.outcome !== "ANSWERED";
+  return failure?.code === "unauthenticated" && failure.outcome !== "ANSWERED" && failure.outcome !== "KEPT";
 }
 function isFailure(value) {
   return FINAL_CODES.includes(value?.code) || PASSING_CODES.includes(value?.code);
@@ -953,7 +953,7 @@ var OPENING_MS = 4e3;
 var FIRST_TRIAL_MS = 2e3;
 var LONGEST_TRIAL_MS = 3e4;
 var SWITCHING_MS = 1e3;
-var NO_SOCKET = "cajun: no WebSocket could be opened, so calls use HTTP for now, and their order is not guaranteed. The gateway needs gateway.WithSocket(), a proxy must pass WebSockets on, and a page from another origin must have no cookies for the gateway. The reason: ";
+var NO_SOCKET = "cajun: no WebSocket could be opened, so calls use HTTP for now, and their order is not guaranteed. The gateway needs gateway.WithSocket(), a proxy must pass WebSockets on, and a page from another origin must have no cookies for the gateway but those of gateway.WithIgnoredCookies. The reason: ";
 var Connection = class {
   #settings;
   #owner;

@@ -21,7 +21,8 @@ const LONGEST_TRIAL_MS = 30_000;
 const SWITCHING_MS = 1000;
 
 const NO_SOCKET = "cajun: no WebSocket could be opened, so calls use HTTP for now, and their order is not guaranteed. The gateway needs " +
-  "gateway.WithSocket(), a proxy must pass WebSockets on, and a page from another origin must have no cookies for the gateway. The reason: ";
+  "gateway.WithSocket(), a proxy must pass WebSockets on, and a page from another origin must have no cookies for the gateway " +
+  "but those of gateway.WithIgnoredCookies. The reason: ";
 
 /**
  * The Owner of a connection can call it from each of these functions.

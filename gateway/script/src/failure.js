@@ -38,7 +38,7 @@ export function isRefusal(failure) {
  * @param {Failure | undefined} failure
  */
 export function isExpiry(failure) {
-  return failure?.code === "unauthenticated" && failure.outcome !== "ANSWERED";
+  return failure?.code === "unauthenticated" && failure.outcome !== "ANSWERED" && failure.outcome !== "KEPT";
 }
 
 /**

@@ -124,6 +124,16 @@ for (const fault of ["", "no upgrade"]) {
   }
 }
 
+for (const outcome of ["ANSWERED", "KEPT"]) {
+  test(`an actor's own unauthenticated with ${outcome} renews nothing`, async (t) => {
+    const w = new World(t);
+    w.gateway.refusal = { code: "unauthenticated", outcome };
+    const { got } = w.stream();
+    await w.clock.pass(5000);
+    assert.deepEqual([got, w.gateway.openings], [["unauthenticated!"], 1]);
+  });
+}
+
 test("a call that a proxy rejects interrupts no stream", async (t) => {
   const w = new World(t);
   w.network.fault = "no upgrade";

@@ -68,6 +68,11 @@ const steps = {
     await add();
     want(told, [sum]);
   },
+  async "a large call fails alone"() {
+    const { code, outcome } = await live.call(DESK + "Try", "a", { script: "x".repeat(200_000) }).catch((error) => error);
+    await add();
+    want([code, outcome, told], ["resource_exhausted", "NOT_EXECUTED", [sum]]);
+  },
   "a reader that is behind goes on": () => badEvents("flood"),
   "an event that is not UTF-8 freezes nothing": () => badEvents("garbage"),
   "a 502 passes": () => outage("crash"),
