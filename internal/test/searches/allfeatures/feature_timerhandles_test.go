@@ -23,6 +23,8 @@ const (
 type timerHandles struct {
 	w     *world
 	rests map[*request]*rest
+	// left has the timers that clients may have left paused.
+	left []*request
 }
 
 // A rest has no end if the timer was not continued.
@@ -31,9 +33,10 @@ type rest struct{ began, ended moment }
 // TimerHandles lets handlers and clients read, pause, resume and trigger timers, and operators remove them.
 func (catalog) TimerHandles() feature {
 	return feature{40, []promise{pausedTimersRest, timersShowPause}, func(w *world, _ *rand.Rand) {
-		h := &timerHandles{w, map[*request]*rest{}}
+		h := &timerHandles{w: w, rests: map[*request]*rest{}}
 		w.addStep(1, h.drawOwn)
 		w.addOperation(1, h.operate)
+		w.repairs = append(w.repairs, h.removeLeft)
 		w.checks = append(w.checks, func() {
 			for q, rest := range h.rests {
 				// A call that is running goes on.
@@ -91,6 +94,12 @@ func (h *timerHandles) operate(ctx context.Context, c *client) {
 	q := &request{way: "timer", to: to, plan: c.sent(to).plan()}
 	q.mayLack = func() bool { return !isContinued.Load() || w.store.isDeletedAfter(to, q.began) }
 
+	defer w.locked(func() {
+		if !isContinued.Load() {
+			h.left = append(h.left, q)
+		}
+	})
+
 	var timer cajun.TimerHandle
 	err := submit(ctx, c, q, func(caller cajun.Caller, m *promisesv1.Request) (err error) {
 		timer, err = setTimer(ctx, caller, q, m, after)
@@ -122,4 +131,11 @@ func (h *timerHandles) operate(ctx context.Context, c *client) {
 	}
 	w.locked(func() { r.ended = w.note("a client continues timer", q.began) })
 	isContinued.Store(goOn(ctx) == nil)
+}
+
+// removeLeft removes those timers, because an actor with a timer outlives its ttl.
+func (h *timerHandles) removeLeft(ctx context.Context) {
+	for _, q := range h.left {
+		_ = cajun.Unschedule(ctx, promisesv1cajun.NewCellPid(h.w.cluster.Client(), q.to), fmt.Sprint(q.began)) // the check of the ttl reports it
+	}
 }
