@@ -9,6 +9,7 @@ import (
 
 	"go.opentelemetry.io/otel/baggage"
 	"go.opentelemetry.io/otel/propagation"
+	"go.opentelemetry.io/otel/trace"
 
 	"github.com/cajun-go/cajun/link"
 )
@@ -22,12 +23,23 @@ const baggageHeader = "baggage"
 // a node rely on. If the program has none, it gets the default of OpenTelemetry's specification.
 func withTraceContext(configured propagation.TextMapPropagator) propagation.TextMapPropagator {
 	switch fields := configured.Fields(); {
-	case len(fields) == 0: // a propagator need not list its fields
-		return propagation.NewCompositeTextMapPropagator(propagation.TraceContext{}, propagation.Baggage{}, configured)
+	case len(fields) == 0:
+		return propagation.NewCompositeTextMapPropagator(propagation.TraceContext{}, propagation.Baggage{})
 	case slices.Contains(fields, traceparent):
 		return configured
 	}
 	return propagation.NewCompositeTextMapPropagator(configured, propagation.TraceContext{})
+}
+
+// isStandard reports whether a propagator has only the headers of W3C Trace Context and W3C Baggage.
+func isStandard(p propagation.TextMapPropagator) bool {
+	isOther := func(name string) bool { return name != traceparent && name != "tracestate" && name != baggageHeader }
+	return !slices.ContainsFunc(p.Fields(), isOther)
+}
+
+// hasStandardValues reports whether ctx has anything for those headers. Most calls have nothing, and this is cheaper than the propagators.
+func hasStandardValues(ctx context.Context) bool {
+	return trace.SpanContextFromContext(ctx).IsValid() || baggage.FromContext(ctx).Len() > 0 || ctx.Value(hasBaggageKey{}) != nil
 }
 
 // hasBaggageKey marks a context whose baggage is also in a header. Calls inherit that header, so Inject has to empty it if the program has
@@ -62,6 +74,10 @@ func (c carried) Set(string, string)     {}
 // Inject returns the headers of a call together with those that the propagators take from ctx, which replace equal names. It returns nil if
 // there is nothing to add, or no room. The calls of an outbound interceptor inherit the headers, so it gets the returned context.
 func (t *Tracer) Inject(ctx context.Context, headers map[string]string) (context.Context, map[string]string) {
+	if t.isStandard && !hasStandardValues(ctx) {
+		return ctx, nil
+	}
+
 	c := t.carriers.Get().(*injected)
 	t.propagator.Inject(ctx, c)
 	if c.headers[baggageHeader] != "" {

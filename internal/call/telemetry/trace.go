@@ -22,6 +22,8 @@ type Tracer struct {
 	// tracer is nil if the provider makes no spans.
 	tracer     trace.Tracer
 	propagator propagation.TextMapPropagator
+	// isStandard is the result of that function for the propagator.
+	isStandard bool
 	// carriers has an *injected for each call of Inject, so that a call without a trace allocates nothing.
 	carriers sync.Pool
 	// withKeys is true if spans contain the keys of actors.
@@ -44,7 +46,9 @@ func NewTracer(provider trace.TracerProvider, withKeys bool) *Tracer {
 	if span.SpanContext().SpanID() == parent.SpanID() || !span.SpanContext().IsValid() {
 		t = nil
 	}
-	return &Tracer{tracer: t, propagator: withTraceContext(otel.GetTextMapPropagator()), withKeys: withKeys,
+
+	propagator := withTraceContext(otel.GetTextMapPropagator())
+	return &Tracer{tracer: t, propagator: propagator, isStandard: isStandard(propagator), withKeys: withKeys,
 		carriers: sync.Pool{New: func() any { return new(injected) }},
 		client:   []trace.SpanStartOption{trace.WithSpanKind(trace.SpanKindClient)},
 		producer: []trace.SpanStartOption{trace.WithSpanKind(trace.SpanKindProducer)}}

@@ -69,3 +69,12 @@ func TestStatus(t *testing.T) {
 		}
 	}
 }
+
+// BenchmarkInjectNothing measures what a call without a trace pays for the propagation.
+func BenchmarkInjectNothing(b *testing.B) {
+	tracer := telemetry.NewTracer(nil, false)
+	b.ReportAllocs()
+	for b.Loop() {
+		tracer.Inject(b.Context(), nil)
+	}
+}
