@@ -3,7 +3,9 @@
 package main
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math"
 	"net/http"
@@ -180,9 +182,73 @@ func TestPresence(t *testing.T) {
 		leaveSecond()
 		g.wantPresent("after the end of both", false)
 
+		leaveFirst = g.visit("ann")
+		g.visit("ann")()
+		g.wantPresent("after the end of the newer stream", true)
+
+		undone := errors.New("undone")
+		err := cajun.Atomically(t.Context(), g.Client(), func(ctx context.Context) error {
+			_, err := g.room.Open(ctx, &arenav1.OpenRequest{Ticks: 1})
+			return cmp.Or(err, undone)
+		})
+		if !errors.Is(err, undone) {
+			t.Fatal(err)
+		}
+		leaveFirst()
+		g.wantPresent("after a rollback and the end of her stream", false)
+	})
+}
+
+func TestStreamBeforeTheMatchCounts(t *testing.T) {
+	inArena(t, func(t *testing.T, g game) {
+		g.join("ann")
 		g.visit("ann")
-		check(t, g.Node(g.Owner(g.room)).Drain(t.Context()))
-		g.wantPresent("after a move of the room", true)
+		time.Sleep(lobbyWait)
+		g.wantPresent("with a stream that is older than her pawn", true)
+	})
+}
+
+func TestPresenceAfterFaults(t *testing.T) {
+	for name, fault := range map[string]func(game){
+		"a move":  func(g game) { check(g.t, g.Node(g.Owner(g.room)).Drain(g.t.Context())) },
+		"a crash": func(g game) { g.Kill(g.Owner(g.room)) },
+	} {
+		for _, reconnects := range []bool{false, true} {
+			inArena(t, func(t *testing.T, g game) {
+				g.join("ann")
+				time.Sleep(lobbyWait + time.Second) // the room is open
+				g.visit("ann")
+				fault(g)
+				g.world()
+				g.wantPresent("just after "+name, true)
+
+				if reconnects {
+					g.visit("ann")()
+				} else {
+					time.Sleep(reconnectTime)
+				}
+				g.wantPresent(fmt.Sprintf("after %s (reconnected and left: %v)", name, reconnects), false)
+			})
+		}
+	}
+}
+
+func TestPresenceAfterCrashOfGateway(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		c := cajuntest.Start(t, 0)
+		c.Add(hostArena(time.Minute))
+		g := game{c, t, arenav1cajun.NewLobbyPid(c.Client(), lobbyKey), arenav1cajun.NewRoomPid(c.Client(), "1")}
+		g.join("ann")
+		time.Sleep(lobbyWait)
+
+		edge := c.Add()
+		through := g
+		through.room = arenav1cajun.NewRoomPid(c.Node(edge), "1")
+		through.visit("ann")
+		g.wantPresent("with a stream", true)
+		c.Kill(edge)
+		time.Sleep(30 * time.Second)
+		g.wantPresent("after the crash of her gateway", false)
 	})
 }
 

@@ -5,7 +5,6 @@ import (
 	"iter"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/emptypb"
 
@@ -14,7 +13,11 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/arena/v1/arenav1cajun"
 )
 
-const tick = time.Second / 20
+const (
+	tick = time.Second / 20
+	// reconnectTime is how long players stay present after a move or a crash of their room, which ends all streams.
+	reconnectTime = 5 * time.Second
+)
 
 // room runs one match. The rules of the game are in world.go.
 type room struct {
@@ -22,11 +25,18 @@ type room struct {
 	me     arenav1cajun.RoomPid
 	world  *arenav1.World // the state
 	frames cajun.Topic[*arenav1.World]
+
+	// streams has the contexts of the streams. It is no part of the state, because no stream outlives the instance.
+	streams   []context.Context
+	activated time.Time
 }
 
 func newRoom(self *cajun.Self, world *arenav1.World) (*room, error) {
-	return &room{self: self, me: arenav1cajun.NewRoomPid(self, self.Key()), world: world}, nil
+	return &room{self: self, me: arenav1cajun.NewRoomPid(self, self.Key()), world: world, activated: time.Now()}, nil
 }
+
+// OnUndo has nothing to repair. The room keeps its instance after a rollback, because its streams stay open.
+func (r *room) OnUndo(context.Context) error { return nil }
 
 func (r *room) Open(ctx context.Context, req *arenav1.OpenRequest) (*emptypb.Empty, error) {
 	populate(r.world, req)
@@ -42,6 +52,7 @@ func (r *room) Steer(ctx context.Context, direction *arenav1.Vector) error {
 }
 
 func (r *room) Tick(ctx context.Context, _ *emptypb.Empty) error {
+	r.updatePresence()
 	advance(r.world)
 	if r.world.TicksLeft == 0 {
 		if err := r.finish(ctx); err != nil {
@@ -63,30 +74,30 @@ func (r *room) finish(ctx context.Context) error {
 }
 
 func (r *room) Frames(ctx context.Context, _ *emptypb.Empty) (iter.Seq2[*arenav1.World, error], error) {
-	pawn := pawnOf(r.world, cajun.Principal(ctx))
-	if pawn == nil { // a spectator
-		return r.frames.Subscribe(ctx, proto.CloneOf(r.world)), nil
-	}
+	r.streams = append(r.streams, ctx) // it ends with the stream, for whatever reason
+	r.updatePresence()
+	return r.frames.Subscribe(ctx, proto.CloneOf(r.world)), nil
+}
 
-	pawn.Present = true
-	pawn.Visits++
-	visit := &arenav1.Visit{Name: pawn.Name, Number: pawn.Visits}
-	frames := r.frames.Subscribe(ctx, proto.CloneOf(r.world))
-	me := r.me // the iterator must not read the actor's fields
-	return func(yield func(*arenav1.World, error) bool) {
-		frames(yield)
-		hasLeft := connect.CodeOf(context.Cause(ctx)) == connect.CodeCanceled // and the room has not just moved
-		if hasLeft {
-			_ = me.Leave(context.WithoutCancel(ctx), visit) // if this fails, the pawn stays without a bot
+// updatePresence counts the open streams of each player, and forgets the others.
+func (r *room) updatePresence() {
+	var open []context.Context
+	counts := make(map[string]int)
+	for _, stream := range r.streams {
+		name := cajun.Principal(stream)
+		if stream.Err() == nil {
+			open = append(open, stream)
+			counts[name]++
+		} else if pawn := pawnOf(r.world, name); pawn != nil {
+			pawn.Present = false
 		}
-	}, nil
+	}
+	r.streams = open
+
+	mayReconnect := time.Since(r.activated) < reconnectTime // the room may have just moved
+	for _, pawn := range r.world.Pawns {
+		pawn.Present = counts[pawn.Name] > 0 || (pawn.Present && mayReconnect)
+	}
 }
 
-// Leave ignores an old stream, whose end can arrive after the player has reconnected.
-func (r *room) Leave(_ context.Context, visit *arenav1.Visit) error {
-	pawn := pawnOf(r.world, visit.Name)
-	if pawn.GetVisits() == visit.Number {
-		pawn.Present = false
-	}
-	return nil
-}
+func (r *room) Leave(context.Context, *arenav1.Visit) error { return nil }

@@ -110,7 +110,7 @@ type Pawn struct {
 	Direction *Vector                `protobuf:"bytes,4,opt,name=direction,proto3" json:"direction,omitempty"`
 	Score     int32                  `protobuf:"varint,5,opt,name=score,proto3" json:"score,omitempty"`
 	Present   bool                   `protobuf:"varint,6,opt,name=present,proto3" json:"present,omitempty"`
-	// visits counts the streams that the player has opened.
+	// visits is unused.
 	Visits        int32 `protobuf:"varint,7,opt,name=visits,proto3" json:"visits,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -299,7 +299,7 @@ func (x *Vector) GetY() int32 {
 	return 0
 }
 
-// Visit identifies one stream of a player.
+// Visit is the request of Leave.
 type Visit struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
@@ -927,15 +927,15 @@ const file_arena_v1_arena_proto_rawDesc = "" +
 	"\fEnterRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\"'\n" +
 	"\x0fPaymentsRequest\x12\x14\n" +
-	"\x05after\x18\x01 \x01(\x03R\x05after2\xd7\x02\n" +
+	"\x05after\x18\x01 \x01(\x03R\x05after2\xda\x02\n" +
 	"\x04Room\x12?\n" +
 	"\x05Steer\x12\x10.arena.v1.Vector\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\b\x01\x18\x01R\x02\b\x01\x12F\n" +
 	"\x04Tick\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\"\x0e\xb2\xfd\x1b\n" +
 	"\b\x01\x18\x010\x01R\x02\b\x01\x123\n" +
 	"\x06Frames\x12\x16.google.protobuf.Empty\x1a\x0f.arena.v1.World0\x01\x12:\n" +
 	"\x05Leave\x12\x0f.arena.v1.Visit\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\x18\x010\x01\x12=\n" +
-	"\x04Open\x12\x15.arena.v1.OpenRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x020\x01\x1a\x16\xda\xfd\x1b\x12\n" +
-	"\x0earena.v1.World(\x102\xa0\x02\n" +
+	"\x04Open\x12\x15.arena.v1.OpenRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x020\x01\x1a\x19\xda\xfd\x1b\x15\n" +
+	"\x0earena.v1.World(\x10\x80\x01\x022\xa0\x02\n" +
 	"\x05Lobby\x126\n" +
 	"\x04Join\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\x12F\n" +
 	"\n" +

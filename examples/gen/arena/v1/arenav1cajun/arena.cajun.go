@@ -43,7 +43,7 @@ type Room interface {
 	// The message may get lost.
 	Tick(context.Context, *emptypb.Empty) error
 
-	// Frames returns the world now and after each tick. A player is present while this stream is open.
+	// Frames returns the world now and after each tick. A player is present while any of their streams is open.
 	//
 	// Delivery: at most once. Events arrive in order and without gaps. Range over
 	// them only once. The stream ends with the code unavailable when the actor
@@ -52,7 +52,7 @@ type Room interface {
 	// not use the actor's fields. A [cajun.Topic] provides such iterators.
 	Frames(context.Context, *emptypb.Empty) (iter.Seq2[*arenav1.World, error], error)
 
-	// Leave reports that the reader of a stream has gone.
+	// Leave does nothing. It stays for stored messages.
 	//
 	// Delivery: one-way, exactly once. The call returns once the message is
 	// persisted. A message from a handler commits together with that handler's
@@ -177,8 +177,8 @@ var (
 		Shards:   16,
 		Comments: map[string]string{
 			"arena.v1.Room":        "Room runs one match. Its key is the number of the match.",
-			"arena.v1.Room.Frames": "Frames returns the world now and after each tick. A player is present while this stream is open.",
-			"arena.v1.Room.Leave":  "Leave reports that the reader of a stream has gone.",
+			"arena.v1.Room.Frames": "Frames returns the world now and after each tick. A player is present while any of their streams is open.",
+			"arena.v1.Room.Leave":  "Leave does nothing. It stays for stored messages.",
 			"arena.v1.Room.Open":   "Open is a part of matchmaking.",
 			"arena.v1.Room.Steer":  "Steer sets the direction of the caller.",
 			"arena.v1.Room.Tick":   "Tick advances the world. The last tick pays the rewards.",
