@@ -1,5 +1,5 @@
-// Package companions checks that a gateway can be added to a program that already serves Connect or gRPC. It contains
-// only tests. It is a module of its own, so that Cajun does not require Connect v1.
+// Package companions checks that a gateway can be added to a program that already serves Connect or gRPC, or uses Gin. It contains
+// only tests. It is a module of its own, so that Cajun requires neither Connect v1 nor Gin.
 package companions
 
 import (
