@@ -142,8 +142,10 @@ func (r *run) execute(ctx context.Context) (err error) {
 	err = errors.New("a panic")
 	defer w.locked(func() {
 		r.ended = w.note("end of run", r.id)
-		r.err = err
-		if isLate := errors.Is(ctx.Err(), context.DeadlineExceeded); q != nil && (isLate || (err != nil && !isUndo(err))) {
+		if !r.keeps {
+			r.err = err
+		}
+		if isLate := errors.Is(ctx.Err(), context.DeadlineExceeded); q != nil && (isLate || (r.err != nil && !isUndo(err))) {
 			q.failures++
 		}
 	})

@@ -44,6 +44,8 @@ type request struct {
 	// began also identifies the request.
 	began, ended moment
 	err          error
+	// isKept is true if the caller has got an error with the outcome Kept. That counts as a reply, so err is nil.
+	isKept bool
 	// reply is the run whose reply or error the caller has got, or nil.
 	reply *run
 	// runs lacks those of Get. failures counts those that have failed by their own fault.
@@ -72,6 +74,8 @@ type run struct {
 	saw      *run
 	requests []*request
 	err      error
+	// keeps is true if it has returned an error with cajun.Keep. That counts as a reply, so err is nil.
+	keeps bool
 	// isMarked is true if the store can recognize the run. stored is then the moment of its commit.
 	isMarked, deletes bool
 	stored            moment
@@ -134,6 +138,11 @@ func (t *trace) end(q *request, reply *promisesv1.Reply, err error) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	q.ended, q.err, q.reply = t.note("end of request", q.began), err, subject[run](t, cmp.Or(reply.GetRun(), failedRun(err)))
+	if isKept(err) {
+		q.isKept = true
+		q.err = nil
+		q.reply = subject[run](t, keptRun(err))
+	}
 	return err
 }
 
