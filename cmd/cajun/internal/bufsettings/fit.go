@@ -10,14 +10,14 @@ import (
 	cajunproto "github.com/cajun-go/cajun/proto"
 )
 
-// Fit says how a new proto file with an actor joins a project. Its paths are relative to the folder of go.mod.
+// Fit says how actors join a project. Its paths are relative to the folder of go.mod.
 type Fit struct {
-	// Proto is the place of the new file.
+	// Proto is the place of the example's proto file. Without an example, it is empty, like GoPackage and Output.
 	Proto string
 	// Options is the place of Cajun's proto file, which may exist. OptionsImport is its import path.
 	Options, OptionsImport string
 
-	// GoPackage is the import path of the new file's messages. Managed reports whether buf sets it.
+	// GoPackage is the import path of the example's messages. Managed reports whether buf sets it.
 	GoPackage string
 	Managed   bool
 	// Opaque reports whether messages have no exported fields.
@@ -37,9 +37,9 @@ type Fit struct {
 	Notes []string
 }
 
-// Fit returns the place of a new proto file with an import path, and all edits that it needs. It can be
-// called once. The error is a Problem if no edits are known to work.
-func (s *Settings) Fit(importPath string) (Fit, error) {
+// Fit returns all edits that actors need. importPath is the proto file of the example. If withExample is false, that file only
+// stands for the project's first actor, and no edit names it. Fit can be called once. The error is a Problem if no edits are known to work.
+func (s *Settings) Fit(importPath string, withExample bool) (Fit, error) {
 	if s.unclearInput != nil {
 		return Fit{}, s.unclearInput
 	}
@@ -59,30 +59,28 @@ func (s *Settings) Fit(importPath string) (Fit, error) {
 	if err := s.edit(actor, options); err != nil {
 		return Fit{}, err
 	}
-	messages := *s.plugin(PluginGo)
-	goPackage, isManaged, err := s.chooseGoPackage(messages, actor)
-	if err != nil {
-		return Fit{}, err
-	}
 
-	news := newFiles{actor: actor, options: options}
-	if !isManaged {
-		news.goPackage = goPackage
+	var fit Fit
+	news := newFiles{actor: actor, options: options, hasExample: withExample}
+	if withExample {
+		fit, err = s.fitExample(actor)
+		if err != nil {
+			return Fit{}, err
+		}
+	}
+	if !fit.Managed {
+		news.goPackage = fit.GoPackage
 	}
 	otherNotes, err := s.fitOthers(news)
 	if err != nil {
 		return Fit{}, err
 	}
 
-	level, _ := messages.Option("default_api_level")
-	fit := Fit{
-		Proto: relative(s.root, actor.path), Options: relative(s.root, options.path), OptionsImport: options.importPath(),
-		GoPackage: goPackage, Managed: isManaged, Opaque: level == "API_OPAQUE",
-		Output:   relative(s.root, strings.TrimSuffix(s.outputFolder(messages, actor, goPackage), "/"+path.Dir(importPath))),
-		Tools:    s.tools(),
-		Generate: s.generateCommand(),
-		Notes:    append(s.notes(messages, options), otherNotes...),
-	}
+	fit.Options = relative(s.root, options.path)
+	fit.OptionsImport = options.importPath()
+	fit.Tools = s.tools()
+	fit.Generate = s.generateCommand()
+	fit.Notes = append(s.notes(*s.plugin(PluginGo), options), otherNotes...)
 	if s.actors != s {
 		fit.Generate += " && " + s.actors.generateCommand()
 	}
@@ -93,14 +91,13 @@ func (s *Settings) Fit(importPath string) (Fit, error) {
 // homeModule returns the module for a new file. Each module works, so it takes the one in which the user expects it.
 func (s *Settings) homeModule(importPath string) (*module, error) {
 	rank := func(m *module) int {
-		hasCode := slices.ContainsFunc(m.protos, func(name string) bool { return s.generates(protoFile{m, name}) })
 		way := strings.TrimLeft(relative(s.dir, m.dir), "./")
 		switch {
 		case slices.Contains(m.protos, path.Join(m.dir, importPath)):
 			return 3
 		case slices.ContainsFunc(strings.Split(way, "/"), isForeign):
 			return 0
-		case hasCode:
+		case s.hasCode(m):
 			return 2
 		}
 		return 1
@@ -115,7 +112,12 @@ func (s *Settings) homeModule(importPath string) (*module, error) {
 	return home, nil
 }
 
-// edit makes all edits that an actor needs.
+// hasCode reports whether the template generates code for a file of a module.
+func (s *Settings) hasCode(m *module) bool {
+	return slices.ContainsFunc(m.protos, func(name string) bool { return s.generates(protoFile{m, name}) })
+}
+
+// edit makes the edits that each project with actors needs.
 func (s *Settings) edit(actor, options protoFile) error {
 	present := s.plugin(PluginGo)
 	switch problems := s.checkPlugins(); {
@@ -134,12 +136,40 @@ func (s *Settings) edit(actor, options protoFile) error {
 	steps := []func() error{
 		s.addPlugins,
 		s.protectOptions,
-		func() error { return s.selectActor(actor) },
-		func() error { return s.include(actor) },
 		func() error { return s.include(options) },
 		func() error { return s.exemptOptions(options) },
-		func() error { return s.exemptActor(actor) },
+		func() error { return s.allowBreakingOptions(actor.module, options) },
 	}
+	return inOrder(steps)
+}
+
+// fitExample makes the edits for the example, and returns the fields of Fit that describe it.
+func (s *Settings) fitExample(actor protoFile) (Fit, error) {
+	steps := []func() error{
+		func() error { return s.selectActor(actor) },
+		func() error { return s.include(actor) },
+		func() error { return s.exemptActor(actor) },
+		func() error { return s.allowBreaking(actor.module, path.Dir(actor.path)) },
+	}
+	if err := inOrder(steps); err != nil {
+		return Fit{}, err
+	}
+
+	messages := *s.plugin(PluginGo)
+	goPackage, isManaged, err := s.chooseGoPackage(messages, actor)
+	if err != nil {
+		return Fit{}, err
+	}
+	level, _ := messages.Option("default_api_level")
+	output := strings.TrimSuffix(s.outputFolder(messages, actor, goPackage), "/"+path.Dir(actor.importPath()))
+	return Fit{
+		Proto: relative(s.root, actor.path), Output: relative(s.root, output),
+		GoPackage: goPackage, Managed: isManaged, Opaque: level == "API_OPAQUE",
+	}, nil
+}
+
+// inOrder runs steps until one fails.
+func inOrder(steps []func() error) error {
 	for _, step := range steps {
 		if err := step(); err != nil {
 			return err

@@ -51,7 +51,7 @@ func fit(dir string) (*Settings, Fit, error) {
 	if err != nil {
 		return nil, Fit{}, err
 	}
-	f, err := s.Fit(counter)
+	f, err := s.Fit(counter, true)
 	return s, f, err
 }
 
@@ -114,6 +114,42 @@ func TestLayouts(t *testing.T) {
 				t.Errorf("after the edits, the doctor finds %q, %v", problems, err)
 			}
 		})
+	}
+}
+
+// TestWithoutExample checks that no edit and no note names the example, in any project.
+func TestWithoutExample(t *testing.T) {
+	names, err := filepath.Glob("testdata/*.txtar")
+	if err != nil || len(names) == 0 {
+		t.Fatal(names, err)
+	}
+	for _, name := range names {
+		archive, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files, _, _ := strings.Cut(string(archive), "-- want --\n")
+		s, err := Find(project(t, files), shop)
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := s.Fit(counter, false)
+		if got := describe(f); err != nil || strings.Contains(got, "counter") || !strings.Contains(got, "breaking") {
+			t.Errorf("%s: %v\n%s", name, err, got)
+		}
+	}
+}
+
+// TestBreakingOfModule checks that the edit goes into a module's own section, which replaces that of the workspace.
+func TestBreakingOfModule(t *testing.T) {
+	_, f, err := fit(withTemplate(t, `version: v2
+plugins: [{local: protoc-gen-go, out: ., opt: module=example.com/shop}]
+-- buf.yaml --
+version: v2
+modules: [{path: ., breaking: {use: [WIRE]}}]
+`))
+	if err != nil || !strings.Contains(f.Diff, "breaking: {use: [WIRE], ignore: [cajun/v1/options.proto, counter/v1]}") {
+		t.Errorf("got %v\n%s", err, f.Diff)
 	}
 }
 

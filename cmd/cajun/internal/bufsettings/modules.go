@@ -22,6 +22,9 @@ type module struct {
 	entry  keys      // of the module in a config of version v2 that lists modules
 	lint   lint
 	lintAt keys
+
+	breaking   breaking
+	breakingAt keys
 }
 
 // config is the content of buf.yaml, in version v1 or v2.
@@ -29,11 +32,13 @@ type config struct {
 	Version, Name string
 	Deps          []string
 	Lint          lint
+	Breaking      breaking
 	Build         struct{ Excludes []string }
 	Modules       []struct {
 		Path, Name         string
 		Includes, Excludes []string
 		Lint               *lint
+		Breaking           *breaking
 	}
 }
 
@@ -167,9 +172,13 @@ func (s *Settings) workspaceIn(dir string) (modules []*module, err error) {
 			dir: resolve(dir, entry.Path), name: entry.Name, deps: content.Deps,
 			includes: resolveAll(dir, entry.Includes), excludes: resolveAll(dir, entry.Excludes),
 			config: file, entry: keys{"modules", i}, lint: content.Lint, lintAt: keys{"lint"},
+			breaking: content.Breaking, breakingAt: keys{"breaking"},
 		}
 		if entry.Lint != nil { // it replaces the settings of the workspace
 			m.lint, m.lintAt = *entry.Lint, m.entry.with("lint")
+		}
+		if entry.Breaking != nil {
+			m.breaking, m.breakingAt = *entry.Breaking, m.entry.with("breaking")
 		}
 		modules = append(modules, m)
 	}
@@ -207,7 +216,7 @@ func (s *Settings) singleModule(dir string) (*module, error) {
 	}
 	return &module{
 		dir: dir, name: content.Name, deps: content.Deps, excludes: resolveAll(dir, content.Build.Excludes),
-		config: file, lint: content.Lint, lintAt: keys{"lint"},
+		config: file, lint: content.Lint, lintAt: keys{"lint"}, breaking: content.Breaking, breakingAt: keys{"breaking"},
 	}, nil
 }
 

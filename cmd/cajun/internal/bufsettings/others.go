@@ -13,6 +13,15 @@ import (
 type newFiles struct {
 	actor, options protoFile
 	goPackage      string // that the file of the actor declares, or ""
+	hasExample     bool   // false if the file of the actor is not written
+}
+
+// from returns the paths from a folder to the files that are written.
+func (f newFiles) from(dir string) string {
+	if !f.hasExample {
+		return relative(dir, f.options.path)
+	}
+	return relative(dir, f.options.path) + " and " + relative(dir, f.actor.path)
 }
 
 // fitOthers edits the other templates that the new files would break, and the one that runs
@@ -40,13 +49,14 @@ func (s *Settings) fitOthers(files newFiles) (notes []string, err error) {
 			err = other.protect(files)
 		}
 		if err != nil {
-			notes = append(notes, fmt.Sprintf("%s may fail on the new proto files. Exclude %s and %s from its inputs.\n%v",
-				relative(s.root, name), relative(path.Dir(name), files.options.path), relative(path.Dir(name), files.actor.path), err))
+			notes = append(notes, fmt.Sprintf("%s may fail on the new proto files. Exclude %s from its inputs.\n%v",
+				relative(s.root, name), files.from(path.Dir(name)), err))
 			continue
 		}
 
 		notes = append(notes, s.takeEdits(other)...)
-		if actor, ok := other.adopt(files.actor); ok && other.generates(actor) && len(s.edits) > 0 {
+		actor, isRead := other.adopt(files.actor)
+		if files.hasExample && isRead && other.generates(actor) && len(s.edits) > 0 {
 			notes = append(notes, fmt.Sprintf("%s also generates code for %s, which imports %s.",
 				relative(s.root, name), relative(s.root, actor.path), files.options.importPath()))
 		}
@@ -78,6 +88,9 @@ func (s *Settings) fitForActors(files newFiles) error {
 	if err := s.protect(files); err != nil {
 		return err
 	}
+	if !files.hasExample {
+		return nil
+	}
 	return s.selectActor(actor)
 }
 
@@ -101,7 +114,7 @@ func (s *Settings) protect(files newFiles) error {
 			return err
 		}
 	}
-	if !hasActor || !s.generates(actor) {
+	if !files.hasExample || !hasActor || !s.generates(actor) {
 		return nil
 	}
 

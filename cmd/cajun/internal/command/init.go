@@ -13,27 +13,32 @@ import (
 
 func newInit(version string) *cobra.Command {
 	var program, store string
+	var example bool
 	cmd := &cobra.Command{
 		Use:   "init [module path]",
-		Short: "Scaffold a project with an example actor, a test and a main program",
-		Long: `Scaffold an example actor in the current directory: its proto file, the buf configuration, its
-Go implementation, a test, and a program that calls it. The directory must be your module root,
-or empty. In an empty directory, init also creates a Go module.
+		Short: "Scaffold a project with an example actor, or add Cajun to an existing one",
+		Long: `Set up Cajun in the current directory, which must be your module root, or empty. In an empty
+directory, init also creates a Go module.
+
+Every project gets cajun/v1/options.proto, and the required modules and tools in go.mod. init
+also writes the buf configuration. If you already have one, it prints the required changes as
+a diff instead.
+
+A new project also gets an example actor with a test and a main program, and AGENTS.md with
+rules for coding agents. A project that has Go files, proto files or a buf configuration gets
+these only with --example, --program or --store.
 
 The program needs no database server: it uses the embedded store in ./data. If DATABASE_URL is
 set, it uses PostgreSQL instead. With --store etcd, it uses the etcd cluster in ETCD_ENDPOINTS.
-"cajun state copy" migrates the data to either.
+"cajun state copy" migrates the data to either. Beside your own buf configuration, the program
+goes in cmd/counter and uses an in-memory store instead of the embedded one.
 
-If the module already has a buf configuration, init adapts the actor to it and prints the
-required configuration changes as a diff. The program then goes in cmd/counter and uses an
-in-memory store instead of the embedded one.
-
-init never overwrites a file: if any file conflicts, it writes nothing. It adds the required
-modules and tools to go.mod.`,
-		Example: "  cajun init example.com/hello\n  cajun init --program cmd/counter\n  cajun init | git apply",
+init never overwrites a file: if any file conflicts, it writes nothing.`,
+		Example: "  cajun init example.com/hello\n  cajun init | git apply\n  cajun init --example --program cmd/counter",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			plan := scaffold.Plan{Dir: ".", Program: program, Store: cmp.Or(store, scaffold.Postgres), Version: version}
+			plan.Example = example || cmd.Flags().Changed("program") || cmd.Flags().Changed("store")
 			if len(args) == 1 {
 				plan.Module = args[0]
 			}
@@ -47,9 +52,10 @@ modules and tools to go.mod.`,
 			return nil
 		},
 	}
+	cmd.Flags().BoolVar(&example, "example", false, "write the example actor and AGENTS.md in an existing project, too")
 	cmd.Flags().StringVar(&program, "program", "",
-		"`directory` for the main program (default \".\", or cmd/counter if buf is already configured)")
-	cmd.Flags().StringVar(&store, "store", scaffold.Postgres, "production `store`: postgres or etcd")
+		"`directory` for the example's program (default \".\", or cmd/counter if buf is already configured)")
+	cmd.Flags().StringVar(&store, "store", scaffold.Postgres, "the example's production `store`: postgres or etcd")
 	return cmd
 }
 
@@ -98,17 +104,33 @@ func printNext(w io.Writer, done scaffold.Done, plan scaffold.Plan) {
 	if done.Buf != nil && done.Buf.Diff != "" {
 		fmt.Fprintf(w, "  %s # or edit by hand\n", applyCommand(done, plan))
 	}
+	if !done.Example {
+		fmt.Fprintf(w, "  # %s\n", firstActor(done))
+	}
 	fmt.Fprintf(w, "  %s\n", generate)
 	if done.Vendored {
 		fmt.Fprint(w, "  go mod tidy && go mod vendor\n")
 	}
-	fmt.Fprintf(w, "  go test ./... && go run %s\n", run)
+	if done.Example {
+		fmt.Fprintf(w, "  go test ./... && go run %s\n", run)
+	}
+}
+
+// firstActor says how a project without the example gets an actor.
+func firstActor(done scaffold.Done) string {
+	if done.Buf == nil {
+		return "define an actor in a file below proto, or run " + done.Command + " init --example --program cmd/counter"
+	}
+	return "define an actor in one of your proto files, or run " + done.Command + " init --example"
 }
 
 // applyCommand returns the command that applies the printed edits. A second init with the same flags
 // writes nothing, and prints the same diff.
 func applyCommand(done scaffold.Done, plan scaffold.Plan) string {
 	command := done.Command + " init"
+	if plan.Example {
+		command += " --example"
+	}
 	if plan.Program != "" {
 		command += " --program " + bufsettings.Quote(done.Program)
 	}

@@ -38,7 +38,7 @@ func TestInitInAnExistingModule(t *testing.T) {
 	f.Run("go work init .")
 
 	before := f.Run("cat go.mod; ls")
-	if out, err := f.Try("cajun init"); err == nil || !strings.Contains(out, "own.go (the program needs a directory without other Go files)") {
+	if out, err := f.Try("cajun init --example"); err == nil || !strings.Contains(out, "own.go (the program needs a directory without other Go files)") {
 		t.Errorf("init beside other Go files: %v, %s", err, out)
 	}
 	if after := f.Run("cat go.mod; ls"); after != before {
@@ -47,6 +47,10 @@ func TestInitInAnExistingModule(t *testing.T) {
 	// The module cache contains all modules that this module needs.
 	f.Set("GOPROXY", "off")
 	f.Set("GONOSUMDB", "*")
+	const needed = "wrote third_party/cajun/v1/options.proto\nwrote buf.yaml\nwrote buf.gen.yaml\n\nNext:\n"
+	if out := f.Run("cajun init"); !strings.HasPrefix(out, needed) {
+		t.Errorf("init without the example says\n%s", out)
+	}
 	out := f.Run("cajun init --program cmd/counter")
 	if !strings.HasSuffix(out, "\nNext:\n  buf generate # without buf: go tool cajun generate\n  go test ./... && go run ./cmd/counter\n") {
 		t.Errorf("init says\n%s", out)

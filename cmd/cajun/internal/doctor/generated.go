@@ -103,7 +103,7 @@ func checkDuplicates(p *project) (found []Finding) {
 func checkStale(p *project, set *schemas.Set) (found []Finding) {
 	for _, file := range set.Files {
 		source := p.tree.Relative(file.Source)
-		if p.tree.Covers(file.Name) && schemas.HasActors(file.Descriptor) && !file.HasActorCode {
+		if p.tree.Covers(file.Name) && file.LacksActorCode() {
 			found = append(found, Finding{source, "declares actors, but no code is generated for them", generateAgain})
 		} else if wrong := file.Stale(); wrong != "" {
 			found = append(found, Finding{p.tree.Relative(file.Code), fmt.Sprintf("does not match %s: it %s", source, wrong), generateAgain})

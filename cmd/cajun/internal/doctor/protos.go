@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/bufbuild/protocompile"
 	"github.com/bufbuild/protocompile/linker"
 	"github.com/bufbuild/protocompile/reporter"
 	"google.golang.org/protobuf/types/descriptorpb"
@@ -40,6 +41,10 @@ func (p *project) compile(ctx context.Context) (files []protoFile, found []Findi
 	compiled, errs := p.Compile(ctx)
 	wrong := map[string]bool{}
 	for _, err := range errs {
+		if crash, ok := errors.AsType[protocompile.PanicError](err); ok { // the parser panics on some syntax errors
+			found = append(found, Finding{p.Path(crash.File), "cannot be parsed", "run buf build, which shows the error"})
+			continue
+		}
 		where, text, _ := strings.Cut(err.Error(), ": ")
 		file, _, _ := strings.Cut(where, ":")
 		if onlyBuf := generate.OnlyBuf(""); errors.As(err, &onlyBuf) || wrong[file] {

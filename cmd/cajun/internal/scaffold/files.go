@@ -20,7 +20,7 @@ type file struct {
 
 // obstacles lists the files that prevent init from writing its files. An existing file with the
 // same content is not an obstacle, so that users can repeat an interrupted init.
-func obstacles(dir string, files []file, program, generatedFolder string) ([]string, error) {
+func obstacles(dir string, files []file, l layout) ([]string, error) {
 	var found []string
 	for _, f := range files {
 		in, err := obstacle(dir, f)
@@ -31,6 +31,11 @@ func obstacles(dir string, files []file, program, generatedFolder string) ([]str
 			found = append(found, in)
 		}
 	}
+	if !l.Example {
+		return found, nil
+	}
+
+	program, generatedFolder := l.program, l.Output
 	if info, err := os.Stat(filepath.Join(dir, generatedFolder)); err == nil && !info.IsDir() {
 		found = append(found, generatedFolder+" (this is a file, but must be a directory)")
 	}

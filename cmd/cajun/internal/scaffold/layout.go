@@ -42,6 +42,8 @@ type layout struct {
 	// Folder reports whether the program can keep its data in a folder. That links an etcd server, so
 	// a project with settings of its own does without it.
 	Folder bool
+	// Example reports whether the project gets the example and AGENTS.md, and not only what each project needs.
+	Example bool
 
 	program, store string
 }
@@ -55,21 +57,63 @@ func newLayout(plan Plan, module gocmd.Module) (layout, error) {
 		return layout{}, fmt.Errorf("there is no store %q: use %s or %s", plan.Store, Postgres, Etcd)
 	}
 	l := standardLayout(module.Module.Path, plan.Store)
-	fit, err := l.fitToSettings(plan.Dir)
+	fit, err := l.fitToSettings(plan.Dir, plan.Example)
 	if err != nil {
-		return layout{}, fmt.Errorf("nothing was written, because init cannot adapt the actor to your buf configuration:\n  %w", err)
+		return layout{}, fmt.Errorf("nothing was written, because init cannot add Cajun to your buf configuration:\n  %w", err)
 	}
 	if fit != nil {
 		l.Fit = *fit
 		l.Folder = false
+		l.Example = plan.Example
 		l.program = "cmd/counter"
 		if !module.HasTool(commandTool) {
 			l.Command = "cajun"
 		}
 	}
 
+	if !l.Example {
+		return l, nil
+	}
 	l.program, err = programFolder(cmp.Or(plan.Program, l.program), l.Output)
-	return l, err
+	if err != nil {
+		return layout{}, err
+	}
+	if !plan.Example {
+		hasCode, err := l.hasOwnCode(plan.Dir)
+		if err != nil {
+			return layout{}, fmt.Errorf("cannot read the directory: %w", err)
+		}
+		l.Example = !hasCode
+	}
+	return l, nil
+}
+
+// hasOwnCode reports whether the module has a Go or proto file that init has not written, so that it is an existing project.
+func (l layout) hasOwnCode(dir string) (found bool, err error) {
+	files, err := l.files(dir)
+	if err != nil {
+		return false, err
+	}
+	err = fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case name == ".":
+			return err
+		case err != nil:
+			return nil // no code is built from a folder that cannot be read
+		case entry.IsDir() && strings.HasPrefix(entry.Name(), "."):
+			return fs.SkipDir
+		case entry.IsDir() || (path.Ext(name) != ".go" && path.Ext(name) != ".proto"):
+			return nil
+		}
+
+		content, _ := os.ReadFile(filepath.Join(dir, filepath.FromSlash(name))) // a file that cannot be read is not ours
+		found = !slices.ContainsFunc(files, func(f file) bool { return f.path == name && sameText(content, f.content) })
+		if found {
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return found, err
 }
 
 // standardLayout returns the layout of a project without settings for buf.
@@ -84,12 +128,12 @@ func standardLayout(module, store string) layout {
 			Tools:         []string{commandTool, gocmd.Cajun + "/cmd/protoc-gen-cajun", "google.golang.org/protobuf/cmd/protoc-gen-go"},
 			Generate:      "go tool cajun generate",
 		},
-		Module: module, Command: "go tool cajun", Folder: true, program: ".", store: store,
+		Module: module, Command: "go tool cajun", Folder: true, Example: true, program: ".", store: store,
 	}
 }
 
 // fitToSettings returns nil if the folder has no settings for buf, or those of an earlier init.
-func (l layout) fitToSettings(dir string) (*bufsettings.Fit, error) {
+func (l layout) fitToSettings(dir string, withExample bool) (*bufsettings.Fit, error) {
 	own, err := l.hasOwnSettings(dir)
 	if own || err != nil {
 		return nil, err
@@ -98,7 +142,7 @@ func (l layout) fitToSettings(dir string) (*bufsettings.Fit, error) {
 	if settings == nil || err != nil {
 		return nil, err
 	}
-	fit, err := settings.Fit(counterProto)
+	fit, err := settings.Fit(counterProto, withExample)
 	return &fit, err
 }
 
@@ -125,20 +169,25 @@ func (l layout) hasOwnSettings(dir string) (bool, error) {
 // files returns the files of the project in a folder.
 func (l layout) files(dir string) ([]file, error) {
 	type place struct{ template, path string }
-	places := []place{{"counter.proto.tmpl", l.Proto}}
+	var places []place
+	if l.Example {
+		places = append(places, place{"counter.proto.tmpl", l.Proto})
+	}
 	stores := l.store + "_or_memory.go.tmpl"
 	if l.Folder {
 		places = append(places, place{"buf.yaml.tmpl", generate.WorkspaceFile}, place{"buf.gen.yaml.tmpl", generate.GenFile})
 		stores = l.store + ".go.tmpl"
 	}
-	places = append(places,
-		place{"counter.go.tmpl", path.Join(l.program, "counter.go")},
-		place{"counter_test.go.tmpl", path.Join(l.program, "counter_test.go")},
-		place{stores, path.Join(l.program, "stores.go")},
-		place{"main.go.tmpl", path.Join(l.program, "main.go")},
-	)
-	if _, err := os.Lstat(filepath.Join(dir, agentsFile)); err != nil {
-		places = append(places, place{"AGENTS.md.tmpl", agentsFile})
+	if l.Example {
+		places = append(places,
+			place{"counter.go.tmpl", path.Join(l.program, "counter.go")},
+			place{"counter_test.go.tmpl", path.Join(l.program, "counter_test.go")},
+			place{stores, path.Join(l.program, "stores.go")},
+			place{"main.go.tmpl", path.Join(l.program, "main.go")},
+		)
+		if _, err := os.Lstat(filepath.Join(dir, agentsFile)); err != nil {
+			places = append(places, place{"AGENTS.md.tmpl", agentsFile})
+		}
 	}
 
 	files := []file{{l.Options, []byte(cajunproto.Options())}}
@@ -183,6 +232,9 @@ func forOpaqueAPI(code []byte) []byte {
 
 // imports returns the packages that the project imports, except for its own.
 func (l layout) imports() []string {
+	if !l.Example {
+		return []string{gocmd.Cajun} // for generated code
+	}
 	all := []string{
 		gocmd.Cajun, gocmd.Cajun + "/cajuntest", gocmd.Cajun + "/console",
 		"connectrpc.com/connect/v2", "google.golang.org/protobuf/proto",

@@ -1,5 +1,5 @@
-// Package scaffold writes a first project: an actor in proto and Go, its test, a program that calls
-// it, and the settings for buf. If the module has such settings, it fits the files to them.
+// Package scaffold adds Cajun to a module: its proto file, and the settings for buf. If the module has such settings, it fits the
+// files to them. A new project also gets an example: an actor in proto and Go, its test, and a program that calls it.
 package scaffold
 
 import (
@@ -35,7 +35,9 @@ type Plan struct {
 	// Module is the path of a new module. If it is empty, Do uses the module of the folder, or
 	// creates one with the path example.com/<folder>.
 	Module string
-	// Program is the folder of the program below the module's root. The default is the root, or
+	// Example also gives the example to a project that has code or settings for buf.
+	Example bool
+	// Program is the folder of the example's program below the module's root. The default is the root, or
 	// cmd/counter in a module with settings for buf.
 	Program string
 	// Store is Postgres or Etcd.
@@ -54,6 +56,7 @@ type Done struct {
 	// Unused reports whether the workspace of the folder must be changed, because it does not use
 	// the module or has an older version of Go.
 	Unused  bool
+	Example bool // the project has the example, whose program is in the folder Program
 	Program string
 	Files   []string
 	// Command is the shell command that runs cajun in this module.
@@ -90,7 +93,7 @@ func Do(ctx context.Context, plan Plan) (Done, error) {
 		return Done{}, err
 	}
 
-	done := Done{Module: l.Module, Program: l.program, Command: l.Command}
+	done := Done{Module: l.Module, Example: l.Example, Program: l.program, Command: l.Command}
 	if !l.Folder {
 		done.Buf = &l.Fit
 	}
@@ -246,7 +249,7 @@ func refuseOtherVersion(ctx context.Context, dir string, module gocmd.Module) er
 }
 
 func refuseObstacles(dir string, files []file, l layout) error {
-	found, err := obstacles(dir, files, l.program, l.Output)
+	found, err := obstacles(dir, files, l)
 	if err != nil {
 		return fmt.Errorf("cannot read the directory: %w", err)
 	}
@@ -254,6 +257,9 @@ func refuseObstacles(dir string, files []file, l layout) error {
 		return nil
 	}
 	do := "Move them, use another directory for the program (--program cmd/NAME), or run the command in an empty directory"
+	if !l.Example {
+		do = "Move them, and run the command again"
+	}
 	if slices.Contains(found, l.Options) {
 		do = "Delete the outdated " + l.Options + ", and init writes the current one. Move any other conflicting files"
 	}

@@ -81,7 +81,7 @@ func TestNothingIsOverwritten(t *testing.T) {
 			put(t, dir, tt.there)
 			put(t, dir, map[string]string{"go.mod": gomod})
 			before := listing(t, dir)
-			_, err := Do(t.Context(), Plan{Dir: dir, Program: tt.program, Store: Postgres})
+			_, err := Do(t.Context(), Plan{Dir: dir, Example: true, Program: tt.program, Store: Postgres})
 			if err == nil {
 				t.Fatal("nothing was refused")
 			}
@@ -102,7 +102,7 @@ func TestUnknownBufSettings(t *testing.T) {
 	put(t, dir, map[string]string{"go.mod": gomod, "buf.gen.yaml": "version: v2\nplugins: [{local: ./go.sh, out: gen}]\n"})
 	before := listing(t, dir)
 	_, err := Do(t.Context(), Plan{Dir: dir, Store: Postgres})
-	if err == nil || !strings.Contains(err.Error(), "cannot adapt the actor to your buf configuration:\n  buf.gen.yaml runs a program") {
+	if err == nil || !strings.Contains(err.Error(), "cannot add Cajun to your buf configuration:\n  buf.gen.yaml runs a program") {
 		t.Error(err)
 	}
 	if after := listing(t, dir); after != before {
@@ -119,7 +119,7 @@ func TestFilesBesideBufSettings(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, store := range []string{Postgres, Etcd} {
-		l, err := newLayout(Plan{Dir: dir, Store: store}, module)
+		l, err := newLayout(Plan{Dir: dir, Example: true, Store: store}, module)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -139,6 +139,50 @@ func TestFilesBesideBufSettings(t *testing.T) {
 			if strings.Contains(all, unwanted) {
 				t.Errorf("the project with %s has %q", store, unwanted)
 			}
+		}
+	}
+}
+
+// TestOnlyNewProjectsGetTheExample lists the files of init without flags.
+func TestOnlyNewProjectsGetTheExample(t *testing.T) {
+	const (
+		settings = "third_party/cajun/v1/options.proto buf.yaml buf.gen.yaml"
+		all      = "third_party/cajun/v1/options.proto proto/counter/v1/counter.proto buf.yaml buf.gen.yaml " +
+			"counter.go counter_test.go stores.go main.go AGENTS.md"
+	)
+	ownMain, err := standardLayout("example.com/m", Postgres).render("main.go.tmpl")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, tt := range map[string]struct {
+		there map[string]string
+		want  string
+	}{
+		"no code":             {map[string]string{"README.md": "", ".git/hooks/x.go": ""}, all},
+		"an interrupted init": {map[string]string{"main.go": string(ownMain)}, all},
+		"a program":           {map[string]string{"main.go": "package main"}, settings},
+		"a deep package":      {map[string]string{"internal/a/a.go": "package a"}, settings},
+		"a proto file":        {map[string]string{"proto/a.proto": ""}, settings},
+		"settings of buf":     {map[string]string{"buf.yaml": "version: v2\n"}, "cajun/v1/options.proto buf.gen.yaml"},
+	} {
+		dir := t.TempDir()
+		put(t, dir, tt.there)
+		var module gocmd.Module
+		module.Module.Path = "example.com/m"
+		l, err := newLayout(Plan{Dir: dir, Store: Postgres}, module)
+		if err != nil {
+			t.Fatal(err)
+		}
+		files, err := l.files(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var names []string
+		for _, f := range files {
+			names = append(names, f.path)
+		}
+		if err := refuseObstacles(dir, files, l); err != nil || strings.Join(names, " ") != tt.want {
+			t.Errorf("with %s, init writes %s: %v", name, names, err)
 		}
 	}
 }

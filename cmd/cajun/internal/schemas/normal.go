@@ -2,10 +2,14 @@ package schemas
 
 import (
 	"bytes"
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/bufbuild/protocompile/ast"
 	"github.com/bufbuild/protocompile/parser"
 	"github.com/bufbuild/protocompile/reporter"
 	"google.golang.org/protobuf/reflect/protoreflect"
@@ -19,6 +23,7 @@ import (
 //   - Custom options of others, so that a file compiles without the dependencies that declare them. hidden.go keeps their debug_redact.
 //   - What edition 2024 adds to edition 2023, which is the last one that the compiler knows. These additions are about the
 //     visibility of names, their style and the generated API. Both editions encode messages alike.
+//   - The spelling of default values, which differs between compilers.
 
 // isIrrelevant reports whether a field of a descriptor or of its options has no effect on stored data.
 func isIrrelevant(field protoreflect.FieldDescriptor) bool {
@@ -43,6 +48,9 @@ func normalize(file *descriptorpb.FileDescriptorProto) {
 	file.SourceCodeInfo = nil
 
 	eachMessage(file.ProtoReflect(), func(m protoreflect.Message) {
+		if field, ok := m.Interface().(*descriptorpb.FieldDescriptorProto); ok {
+			normalizeDefault(field)
+		}
 		for field, value := range m.Range {
 			isEmpty := (field.Name() == "options" || field.Name() == "features") && !field.IsExtension() && !hasFields(value.Message())
 			if isEmpty || isIrrelevant(field) {
@@ -50,6 +58,29 @@ func normalize(file *descriptorpb.FileDescriptorProto) {
 			}
 		}
 	})
+}
+
+// normalizeDefault gives equal default values of a floating-point field one spelling.
+func normalizeDefault(field *descriptorpb.FieldDescriptorProto) {
+	var bits int
+	switch field.GetType() {
+	case descriptorpb.FieldDescriptorProto_TYPE_FLOAT:
+		bits = 32
+	case descriptorpb.FieldDescriptorProto_TYPE_DOUBLE:
+		bits = 64
+	default:
+		return
+	}
+
+	value, err := strconv.ParseFloat(field.GetDefaultValue(), 64)
+	if err != nil {
+		return // the field has no default
+	}
+	if bits == 32 {
+		value = float64(float32(value))
+	}
+	text := strings.ToLower(strconv.FormatFloat(value, 'g', -1, bits)) // descriptors have inf and nan
+	field.DefaultValue = new(strings.TrimPrefix(text, "+"))
 }
 
 func hasFields(m protoreflect.Message) bool {
@@ -102,12 +133,7 @@ func asEdition2023(source []byte) []byte {
 // parse parses a proto file, and removes the options that have no effect on stored data. An error begins with name and a position.
 // It also returns the options that the fields had before.
 func parse(name string, source []byte) (parser.Result, writtenOptions, error) {
-	handler := reporter.NewHandler(nil)
-	syntax, err := parser.Parse(name, bytes.NewReader(asEdition2023(source)), handler)
-	if err != nil {
-		return nil, nil, err
-	}
-	parsed, err := parser.ResultFromAST(syntax, true, handler)
+	parsed, err := parseSyntax(name, asEdition2023(source))
 	if err != nil {
 		return nil, nil, err
 	}
@@ -131,6 +157,39 @@ func parse(name string, source []byte) (parser.Result, writtenOptions, error) {
 		options.Truncate(kept)
 	})
 	return parsed, written, nil
+}
+
+// parseSyntax is the part of parse that reads the text. The parser panics on some syntax errors.
+func parseSyntax(name string, source []byte) (parsed parser.Result, err error) {
+	handler := reporter.NewHandler(nil)
+	defer func() {
+		if recover() != nil {
+			parsed = nil
+			err = cmp.Or(handler.Error(), fmt.Errorf("%s cannot be parsed: run buf build, which shows the error", name))
+		}
+	}()
+
+	syntax, err := parser.Parse(name, bytes.NewReader(source), handler)
+	if err != nil {
+		return nil, err
+	}
+	if err := ast.Walk(syntax, &ast.SimpleVisitor{DoVisitOptionNode: dropIrrelevantFeatures}); err != nil {
+		return nil, err
+	}
+	return parser.ResultFromAST(syntax, true, handler)
+}
+
+// dropIrrelevantFeatures removes what has no effect on stored data from an option of the form features = {…}.
+func dropIrrelevantFeatures(option *ast.OptionNode) error {
+	features, isLiteral := option.Val.(*ast.MessageLiteralNode)
+	name := option.Name.Parts
+	if !isLiteral || len(name) != 1 || name[0].Value() != "features" {
+		return nil
+	}
+	features.Elements = slices.DeleteFunc(features.Elements, func(feature *ast.MessageFieldNode) bool {
+		return feature.Name.IsExtension() || isNewFeature(feature.Name.Value())
+	})
+	return nil
 }
 
 // namesIrrelevant is like isIrrelevant, for a part of an option's name in a proto file. That name can be relative to the package.

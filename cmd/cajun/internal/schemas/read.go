@@ -76,6 +76,9 @@ func (t *Tree) read(ctx context.Context, network gocmd.Network, present *Set, fi
 	}
 
 	r.compile(ctx)
+	if present == nil {
+		r.applyFilters()
+	}
 	return r.Set
 }
 

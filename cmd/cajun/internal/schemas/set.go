@@ -46,6 +46,8 @@ type File struct {
 	code      *code
 	// written is nil unless the file is compiled from Source.
 	written writtenOptions
+	// notInCode and notInActorCode have the paths of the declarations that the template's filters keep from the two plugins.
+	notInCode, notInActorCode map[string]bool
 }
 
 // Err returns an error if the set may lack actors, or have wrong declarations for one.

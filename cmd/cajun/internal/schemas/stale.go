@@ -17,20 +17,25 @@ func (f *File) Stale() string {
 	if f.Source == "" || f.Descriptor == nil || f.generated == nil {
 		return ""
 	}
-	return differences(proto.CloneOf(f.Descriptor), proto.CloneOf(f.generated))
+	return differences(proto.CloneOf(f.Descriptor), proto.CloneOf(f.generated), f.notInCode)
 }
 
-// differences returns the result of Stale. It takes both descriptors apart.
-func differences(now, before *descriptorpb.FileDescriptorProto) string {
+// differences returns the result of Stale. It takes both descriptors apart, and does not compare the declarations in leftOut.
+func differences(now, before *descriptorpb.FileDescriptorProto, leftOut map[string]bool) string {
+	oneofsNow := takeOneofs(now)
+	oneofsBefore := takeOneofs(before)
+
 	declared := map[string]proto.Message{}
 	generated := map[string]proto.Message{}
 	declarations(now.ProtoReflect(), "", declared)
 	declarations(before.ProtoReflect(), "", generated)
 	var lacks, has, other []string
 	for _, name := range slices.Sorted(maps.Keys(declared)) {
-		if generated[name] == nil {
+		switch {
+		case leftOut[name]:
+		case generated[name] == nil:
 			lacks = append(lacks, name)
-		} else if !proto.Equal(declared[name], generated[name]) {
+		case !proto.Equal(declared[name], generated[name]) || oneofsNow[declared[name]] != oneofsBefore[generated[name]]:
 			other = append(other, name)
 		}
 	}
@@ -56,6 +61,22 @@ func differences(now, before *descriptorpb.FileDescriptorProto) string {
 		}
 	}
 	return strings.Join(wrong, " and ")
+}
+
+// takeOneofs returns the name of each field's oneof, and clears its index, which changes if a filter removes another oneof.
+func takeOneofs(file *descriptorpb.FileDescriptorProto) map[proto.Message]string {
+	names := map[proto.Message]string{}
+	eachMessage(file.ProtoReflect(), func(m protoreflect.Message) {
+		message, _ := m.Interface().(*descriptorpb.DescriptorProto)
+		for _, field := range message.GetField() {
+			index := int(field.GetOneofIndex())
+			if field.OneofIndex != nil && index >= 0 && index < len(message.OneofDecl) {
+				names[field] = message.OneofDecl[index].GetName()
+			}
+			field.OneofIndex = nil
+		}
+	})
+	return names
 }
 
 // declarations collects all declarations within a declaration by their full names. Each one is

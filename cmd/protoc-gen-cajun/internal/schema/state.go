@@ -26,6 +26,9 @@ func (p *protoFiles) state(in where, name string) *Message {
 	return new(p.message(m))
 }
 
+// ifFiltered explains a message that the proto file declares, and that the plugin does not get.
+const ifFiltered = " If buf.gen.yaml has the setting types, add the message there, because buf does not follow names in options"
+
 // named finds the message that an option of an actor names. It returns nil if there is none. The name of such a message usually ends
 // with suffix.
 func (p *protoFiles) named(in where, name, suffix string) *protogen.Message {
@@ -56,10 +59,10 @@ func (p *protoFiles) named(in where, name, suffix string) *protogen.Message {
 			in.field.Name(), example)
 	}
 	if similar := p.similar(in.file, name); similar != "" {
-		return refuse("is not a message: did you mean %q?", similar)
+		return refuse("is not a message: did you mean %q?"+ifFiltered, similar)
 	}
 	return refuse("is not a message in this file or its imports: write the full name of a message, such as %q, and "+
-		"import the file that declares it", example)
+		"import the file that declares it."+ifFiltered, example)
 }
 
 // nearby finds a message by a name without its package or with a leading dot, because other places

@@ -34,6 +34,9 @@ func TestBufPage(t *testing.T) {
 	thorough.Only(t, "compiling a new program and its tools takes long")
 	f := connectProject(t)
 	page, addresses := withOwnAddresses(t, read(t, "buf.md"))
+	if strings.Contains(page, "`init` writes `proto/cajun/v1/options.proto`, an example") { // the upgrade step for the page of v0.6.0
+		page = strings.ReplaceAll(page, "\ncajun init", "\ncajun init --example")
+	}
 	f.Set("CAJUN_ADDR", addresses.Replace("127.0.0.1:9090"))
 	f.Set("CAJUN_TOKEN", "")
 	buy := func(port, count string) string {
