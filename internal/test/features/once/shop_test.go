@@ -102,7 +102,7 @@ func (s *shop) run(p *process, req *text) (*text, error) {
 		defer s.mu.Unlock()
 		switch req.GetValue() {
 		case "busy":
-			return errors.New("the bank is busy")
+			return cajun.RetryIn(errors.New("the bank is busy"), 2*time.Second) // a backoff could be 0
 		case "declined":
 			return cajun.Final(connect.NewError(connect.CodePermissionDenied, "the card is declined"))
 		}
@@ -134,7 +134,7 @@ func inShops(t *testing.T, f func(*shop), options ...cajun.Option) {
 }
 
 func methodOptions(once cajun.Once) cajun.MethodOptions {
-	return cajun.MethodOptions{Once: once, Delivery: guarantee.ExactlyOnce, Retry: guarantee.RetryPolicy{InitialBackoff: 2 * time.Second, MaxAttempts: 3}}
+	return cajun.MethodOptions{Once: once, Delivery: guarantee.ExactlyOnce, Retry: guarantee.RetryPolicy{MaxAttempts: 3}}
 }
 
 func (s *shop) open(options ...cajun.Option) *shop {
