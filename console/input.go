@@ -34,7 +34,7 @@ func (s *server) charge(probes *http.ServeMux, others http.Handler) http.Handler
 			inner.Body = request
 			others.ServeHTTP(w, inner)
 		}
-		request.Finish(r)
+		request.Finish(r, false, 1)
 	})
 }
 

@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"iter"
 	"log/slog"
 	"net"
 	"net/http"
@@ -53,6 +54,15 @@ func ParseFrame(data []byte) ([]byte, error) {
 		return nil, closeWith(statusInvalidFrame, "invalid frame: %v", err)
 	}
 	return f.answer(), nil
+}
+
+// Outline returns what a socket keeps of a frame that it skips.
+func Outline(parts iter.Seq[[]byte]) []byte {
+	var o outline
+	for part := range parts {
+		o.add(part)
+	}
+	return o.text
 }
 
 // HeldSlots returns how many slots of a handler of NewHandler are taken.

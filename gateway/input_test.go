@@ -203,6 +203,54 @@ func TestWatchCountsItsDecodedRequest(t *testing.T) {
 	})
 }
 
+func TestFullGatewayTakesNewTokens(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		o, server := socketOffice(t)
+		s := server.open(t).greet()
+		s.desk("call", 1, "Look", "a", "").want(`1 {"desk":"a"} last`)
+		release := leaveRoomForSmall(o.Node(0), -1<<20)
+		s.send(`{"type":"headers","headers":{"Authorization":"` + strings.Repeat("x", 8000) + `"}}`)
+		s.desk("call", 2, "Look", "a", "").want("2 resource_exhausted NOT_EXECUTED last")
+		release()
+		s.desk("call", 3, "Look", "a", "").want(`3 {"desk":"a"} last`)
+	})
+}
+
+// TestOutlineNamesItsOperation checks, for random requests and parts, that the outline of a frame gets the same answer as the frame.
+func TestOutlineNamesItsOperation(t *testing.T) {
+	random := seed.For(t)
+	text := func() string {
+		pieces := []string{`\"`, `\\`, "{", "}", "[", "]", " ", ",", "ü"}
+		var out strings.Builder
+		for range random.IntN(1 << random.IntN(14)) {
+			out.WriteString(pieces[random.IntN(len(pieces))])
+		}
+		return `"` + out.String() + `"`
+	}
+	var value func(depth int) string
+	value = func(depth int) string {
+		switch random.IntN(min(depth, 3) + 1) {
+		case 1:
+			return "[" + value(depth-1) + ", " + value(depth-1) + "]"
+		case 2, 3:
+			return "{" + text() + " : " + value(depth-1) + "}"
+		}
+		return text()
+	}
+
+	for i := range 300 {
+		members := []string{`"type": "call"`, `"method":"a.B/C"`, `"key":"\\\" {"`, `"request":` + value(4), fmt.Sprintf(`"id":%d`, i+1)}[:4+i%2]
+		random.Shuffle(len(members), func(a, b int) { members[a], members[b] = members[b], members[a] })
+		frame := []byte("{" + strings.Join(members, ",\n") + "}")
+
+		want, wantErr := gateway.ParseFrame(frame)
+		got, err := gateway.ParseFrame(gateway.Outline(slices.Chunk(frame, 1+random.IntN(2000))))
+		if err != nil || wantErr != nil || !bytes.Equal(got, want) {
+			t.Fatalf("%.300s: got %s and %v, want %s and %v", frame, got, err, want, wantErr)
+		}
+	}
+}
+
 // TestClientsWithoutPermissionGiveWay fills the budget with sockets and with bodies that never end.
 func TestClientsWithoutPermissionGiveWay(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
@@ -226,6 +274,8 @@ func TestClientsWithoutPermissionGiveWay(t *testing.T) {
 			stalled <- o.via(server.client().Transport.(*http.Transport), r)
 		}()
 		synctest.Wait()
+
+		time.Sleep(time.Second)
 
 		// Only the memory of idle clients is left.
 		defer leaveRoomForSmall(o.Node(0), 0)()

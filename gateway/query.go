@@ -84,6 +84,9 @@ func (qs queries) receive(ctx context.Context, stream connect.ServerStream) (s s
 	if _, err := authorize(ctx, c.config.authorize, in.asking(string(kind.Descriptor().FullName()), ReadState, "")); err != nil {
 		return s, err
 	}
+	if err := in.response.place.noteAuthorized(); err != nil {
+		return s, err
+	}
 	s = selection{in: in, token: r.GetPageToken(), types: kind.Types()}
 	s.state, err = kind.State()
 	if err != nil {

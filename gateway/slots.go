@@ -82,7 +82,8 @@ type place struct {
 	// memory is that of the request or of the frame.
 	memory interface{ Keep(bytes int64) error }
 	// settle is nil, or tells a socket that its client was authorized.
-	settle func() error
+	settle       func() error
+	isAuthorized bool
 }
 
 // isCrowded reports whether the gateway has just refused a request, and the method of this one holds many slots. Its calls then wait
@@ -115,7 +116,11 @@ const streamBytes = 8 << 10
 
 // noteAuthorized is called before an authorized call runs. After an error, it must not run.
 func (p *place) noteAuthorized() error {
-	if p == nil || p.settle == nil {
+	if p == nil {
+		return nil
+	}
+	p.isAuthorized = true
+	if p.settle == nil {
 		return nil
 	}
 	return refusalOf(p.settle())

@@ -29,13 +29,10 @@ func (s *socket) takeMemory(handshake *transfer) {
 	s.client = s.budget.NewClient(s)
 	s.client.Wait()
 	charge := s.client.NewCharge()
-	if charge.Keep(socketBytes+input.BytesOf(s.handshake)+s.firstHeaderRoom()) != nil {
+	if charge.Keep(socketBytes+input.BytesOf(s.handshake)) != nil {
 		s.end(closeWith(websocket.StatusTryAgainLater, noMemoryText))
 	}
 }
-
-// firstHeaderRoom returns the memory that each socket has for the headers of its calls: those of the handshake, and a token.
-func (s *socket) firstHeaderRoom() int64 { return input.HeaderBytes(s.handshake.Header) + smallFrame }
 
 // settle keeps the socket from being evicted.
 func (s *socket) settle() error {

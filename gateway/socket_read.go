@@ -20,6 +20,8 @@ import (
 const (
 	// smallFrame is the size of the buffer that a socket keeps, in bytes.
 	smallFrame = 1 << 10
+	// certainFrame is the size up to which a frame is read even if the budget is full, so that a socket can always renew its token.
+	certainFrame = 16 << 10
 	// parseCopies is how often parseFrame copies a frame: into a buffer that can be twice as large, and into the result.
 	parseCopies = 3
 )
@@ -34,16 +36,13 @@ type frameReader struct {
 	buffer  []byte
 	// frameCharge is for a frame that is larger than buffer, until it is parsed. headersCharge is for request.
 	frameCharge, headersCharge budget.Charge
-	// headerRoom is the memory that is charged for request. It never shrinks, so that a full gateway still takes a new token.
-	headerRoom int64
 	// slowRead runs from the first byte of a frame to its last.
 	slowRead *time.Timer
 }
 
 // readFrames handles frames until the socket ends.
 func (s *socket) readFrames() {
-	r := &frameReader{socket: s, buffer: make([]byte, 0, smallFrame), frameCharge: s.client.NewCharge(), headersCharge: s.client.NewCharge(),
-		headerRoom: s.firstHeaderRoom()}
+	r := &frameReader{socket: s, buffer: make([]byte, 0, smallFrame), frameCharge: s.client.NewCharge(), headersCharge: s.client.NewCharge()}
 	r.slowRead = time.AfterFunc(s.config.transferTimeout, func() {
 		s.end(closeWith(statusTooSlow, "a frame took longer than %v to arrive: send smaller frames", s.config.transferTimeout))
 	})
@@ -103,7 +102,7 @@ func (r *frameReader) next() (received, error) {
 		limit = r.config.maxHeader
 	}
 	data, isComplete, err := r.read(from, limit)
-	if err == nil && len(data) > smallFrame {
+	if err == nil && len(data) > certainFrame {
 		err = r.frameCharge.Add(parseCopies * int64(len(data)))
 	}
 
@@ -131,7 +130,7 @@ func (r *frameReader) next() (received, error) {
 func (r *frameReader) read(from io.Reader, limit int) (data []byte, isComplete bool, err error) {
 	data = r.buffer
 	for len(data) <= limit {
-		data, err = input.Grow(&r.frameCharge, data, min(limit, math.MaxInt-1)+1)
+		data, err = r.grow(data, min(limit, math.MaxInt-1)+1)
 		if err != nil {
 			return data, false, err
 		}
@@ -145,6 +144,18 @@ func (r *frameReader) read(from io.Reader, limit int) (data []byte, isComplete b
 		}
 	}
 	return data, false, nil
+}
+
+// grow returns a buffer with room for another byte, and at most this capacity.
+func (r *frameReader) grow(data []byte, most int) ([]byte, error) {
+	if len(data) >= certainFrame {
+		return input.Grow(&r.frameCharge, data, most)
+	}
+	grown, err := input.Grow(nil, data, most)
+	if cap(grown) > cap(data) {
+		r.frameCharge.Force(int64(cap(grown) - cap(data)))
+	}
+	return grown, err
 }
 
 // skip reads the rest of a frame without keeping its request, so that only its operation fails. If it is no operation, the error is end.
@@ -210,12 +221,12 @@ func (r *frameReader) setHeaders(text json.RawMessage, size int) error {
 		return closeWith(websocket.StatusPolicyViolation, "%v", err)
 	}
 
-	growth := input.HeaderBytes(request.Header) - r.headerRoom
-	if growth > 0 {
-		if r.headersCharge.Keep(growth) != nil {
-			return closeWith(websocket.StatusTryAgainLater, noMemoryText)
-		}
-		r.headerRoom += growth
+	r.headersCharge.Release()
+	bytes := input.HeaderBytes(request.Header)
+	if size <= certainFrame {
+		r.headersCharge.Force(bytes)
+	} else if r.headersCharge.Keep(bytes) != nil {
+		return closeWith(websocket.StatusTryAgainLater, noMemoryText)
 	}
 
 	isFirst := r.request == nil

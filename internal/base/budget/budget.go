@@ -24,10 +24,15 @@ const (
 	largeShare   = 6
 	lastingShare = 7
 	smallShare   = 8
+	// overdraftShare is for clients that have just become idle.
+	overdraftShare = 9
 )
 
 // roomPeriod is how long a budget keeps its Room before it asks again.
 const roomPeriod = 100 * time.Millisecond
+
+// patience is how long an idle client is spared, because an ordinary one also makes the node wait for a moment.
+const patience = time.Second
 
 // Room is the memory that a budget has.
 type Room struct {
@@ -96,6 +101,9 @@ func (b *Budget) evictSurplus() (evicted []Evictable) {
 
 	for b.used > b.room.Bytes && b.idlers.next != &b.idlers {
 		c := b.idlers.next
+		if time.Since(c.idleSince) < patience && b.used <= b.share(overdraftShare) {
+			break
+		}
 		c.close()
 		evicted = append(evicted, c.owner)
 	}

@@ -41,7 +41,9 @@ func TestEachSortLeavesRoomForTheNext(t *testing.T) {
 	}
 }
 
-func TestLongestIdleClientGoesFirst(t *testing.T) {
+func TestLongestIdleClientGoesFirst(t *testing.T) { bubble.Test(t, testLongestIdleClientGoesFirst) }
+
+func testLongestIdleClientGoesFirst(t *testing.T) {
 	b := fixed()
 	var evicted []int
 	var clients []*Client
@@ -53,6 +55,13 @@ func TestLongestIdleClientGoesFirst(t *testing.T) {
 		}
 		clients = append(clients, c)
 	}
+	early := b.NewClient(nil).NewCharge()
+	if err := early.Add(2 * Small); err != nil || len(evicted) > 0 {
+		t.Errorf("got %v, and %d were evicted at once", err, evicted)
+	}
+	early.Release()
+
+	time.Sleep(patience)
 	_ = clients[0].Work()
 	clients[1].Wait()
 
@@ -86,7 +95,7 @@ func TestSizeFollowsTheLimit(t *testing.T) {
 	})
 }
 
-// TestSumsStayExact makes random calls. Without Force, the charges never exceed the size, and only waiting clients are evicted.
+// TestSumsStayExact makes random calls. Without Force, the charges never exceed the overdraft, and only waiting clients are evicted.
 func TestSumsStayExact(t *testing.T) {
 	random := seed.For(t)
 	b := fixed()
@@ -139,7 +148,7 @@ func TestSumsStayExact(t *testing.T) {
 		for c := b.idlers.next; c != &b.idlers; c = c.next {
 			idle += c.held + c.lasting
 		}
-		if used, _ := b.Use(); used != sum || used > size || idle != b.idle {
+		if used, _ := b.Use(); used != sum || used > size/8*overdraftShare || idle != b.idle {
 			t.Fatalf("the budget has %d of %d bytes and %d idle ones, and its clients have %d and %d", used, size, b.idle, sum, idle)
 		}
 	}

@@ -51,18 +51,19 @@ func (c *Charge) Add(bytes int64) error {
 	})
 }
 
-// Force is Add for memory that is taken already, or that another limit keeps small. It can overdraw the budget.
+// Force is Add for memory that is taken already, or that another limit keeps small. It can overdraw the budget, and it counts as lasting.
 func (c *Charge) Force(bytes int64) {
 	_ = c.change(func(*Budget) error { // a closed client is about to end
-		c.count(bytes, 0)
+		c.count(0, bytes)
 		return nil
 	})
 }
 
 // Keep takes further bytes, and makes the whole charge a lasting one, such as that of a stream. After ErrFull, it is as before.
+// Without further bytes, it fails only for a closed client.
 func (c *Charge) Keep(bytes int64) error {
 	return c.change(func(b *Budget) error {
-		if b.used-b.idle+bytes > b.share(lastingShare) {
+		if bytes > 0 && b.used-b.idle+bytes > b.share(lastingShare) {
 			return ErrFull
 		}
 		c.count(-c.held, c.held+bytes)

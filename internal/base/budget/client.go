@@ -1,6 +1,10 @@
 package budget
 
-import "github.com/cajun-go/cajun/internal/base/invariant"
+import (
+	"time"
+
+	"github.com/cajun-go/cajun/internal/base/invariant"
+)
 
 // Evictable is what a Client stands for.
 type Evictable interface {
@@ -18,6 +22,7 @@ type Client struct {
 	isWaiting, isClosed bool
 	// previous and next are nil unless the client is idle.
 	previous, next *Client
+	idleSince      time.Time
 }
 
 // NewClient returns a client that holds nothing. owner may be nil if Wait is never called.
@@ -102,6 +107,7 @@ func (c *Client) joinIdlers() {
 	c.next = &b.idlers
 	c.previous.next = c
 	c.next.previous = c
+	c.idleSince = time.Now()
 	b.idle += sum
 }
 

@@ -140,6 +140,26 @@ func TestDepthIsTheSameInBothEncodings(t *testing.T) {
 	}
 }
 
+func TestAnyInPiecesIsRefused(t *testing.T) {
+	const url = "type.googleapis.com/google.protobuf.ListValue"
+	wide := wideSamples(100)["empty lists"].binary(t)
+	for name, c := range map[string]struct {
+		first, second *anypb.Any
+		want          error
+	}{
+		"type first": {&anypb.Any{TypeUrl: url}, &anypb.Any{Value: wide}, errSplitAny},
+		"new type":   {&anypb.Any{TypeUrl: "unknown", Value: wide}, &anypb.Any{TypeUrl: url}, errSplitAny},
+		"replaced":   {&anypb.Any{TypeUrl: "unknown"}, &anypb.Any{TypeUrl: url, Value: wide}, nil},
+	} {
+		first, _ := proto.Marshal(&typepb.Option{Value: c.first})
+		both, _ := proto.MarshalOptions{}.MarshalAppend(first, &typepb.Option{Value: c.second})
+		to := new(typepb.Option)
+		if err := UnmarshalBinary(nil, nil, both, to.ProtoReflect().Descriptor(), to); err != c.want {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
 func TestNothingIsDecodedWithoutRoom(t *testing.T) {
 	for name, s := range wideSamples(20_000) {
 		charge := budget.New(func() budget.Room { return budget.Room{} }).NewClient(nil).NewCharge()
@@ -160,11 +180,11 @@ func fuzzSeeds() (all []sample) {
 		`{"name":"a\u00fc","value":{"value":{"a":[1.5e3,null,true]},"@type":"type.googleapis.com/google.protobuf.Struct"}}`})
 }
 
-// checkAgreement checks that the measurement refuses nothing that protobuf reads, apart from the depth and from JSON that is invalid.
+// checkAgreement checks that the measurement refuses nothing that protobuf reads, apart from its own rules and from JSON that is invalid.
 func checkAgreement(t *testing.T, data []byte, of proto.Message) {
 	to := of.ProtoReflect().New().Interface()
 	own := UnmarshalBinary(nil, nil, data, to.ProtoReflect().Descriptor(), to)
-	if own != nil && own != ErrTooDeep && proto.Unmarshal(data, to) == nil {
+	if own != nil && own != ErrTooDeep && own != errSplitAny && proto.Unmarshal(data, to) == nil {
 		t.Errorf("protobuf reads %q as %T, which got %v", data, to, own)
 	}
 

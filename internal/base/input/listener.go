@@ -70,7 +70,9 @@ func (l *Listener) Accept() (net.Conn, error) {
 		c.client = l.Budget.NewClient(c)
 		c.charge = c.client.NewCharge()
 		c.headers = c.client.NewCharge()
-		c.unsent = c.client.NewCharge()
+		blocked := l.Budget.NewClient(c)
+		blocked.Wait()
+		c.unsent = blocked.NewCharge()
 		c.client.Wait()
 		if l.Most > 0 {
 			l.replaceOldest(c)
@@ -247,8 +249,8 @@ func (c *Conn) setWriting(isWriting bool) {
 	}
 }
 
-// noteUnsent charges a request whose handler returns before its response is sent, if an earlier write holds that back. A server of
-// HTTP/2 keeps such requests, and accepts further ones. The connection is closed if they do not fit.
+// noteUnsent charges a request whose handler returns before its response is sent, if an earlier write holds that back. Such requests
+// are idle, and their eviction closes the connection.
 func (c *Conn) noteUnsent(r *http.Request) {
 	if c == nil {
 		return
@@ -260,9 +262,7 @@ func (c *Conn) noteUnsent(r *http.Request) {
 		return
 	}
 	c.hasUnsent = true
-	if c.unsent.Add(BytesOf(r)) != nil {
-		c.Evict()
-	}
+	c.unsent.Force(BytesOf(r))
 }
 
 // Evict implements budget.Evictable. The server closes a connection that has failed.

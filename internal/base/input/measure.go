@@ -65,6 +65,8 @@ type meter struct {
 	prices
 	types     Types
 	sum, most int64
+	// halfAnys counts the google.protobuf.Any that have only their type or only their value.
+	halfAnys int
 }
 
 // enter counts a message within depth others, and returns the depth of its fields.

@@ -2,13 +2,18 @@ package input
 
 import (
 	"errors"
+	"slices"
 
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/known/emptypb"
 )
 
-var errWireFormat = errors.New("cannot parse invalid wire-format data")
+var (
+	errWireFormat = errors.New("cannot parse invalid wire-format data")
+	// errSplitAny is for a field whose occurrences protobuf would merge into a message that nobody has measured.
+	errSplitAny = errors.New("a field occurs twice, and has only a part of a google.protobuf.Any the second time: encode the message in one piece")
+)
 
 // These are the fields of google.protobuf.Any.
 const (
@@ -33,6 +38,7 @@ func (m *meter) binaryFields(b []byte, d protoreflect.MessageDescriptor, group p
 	var previous protowire.Number
 	var url, packed []byte
 	isAny := d.FullName() == anyName
+	messages := make([]protowire.Number, 0, 8) // the singular ones so far
 	for len(b) > 0 {
 		number, wireType, n := protowire.ConsumeTag(b)
 		if n < 0 {
@@ -50,10 +56,19 @@ func (m *meter) binaryFields(b []byte, d protoreflect.MessageDescriptor, group p
 				m.sum += m.table
 			}
 		}
+		halfAnys := m.halfAnys
 		var value []byte
 		value, b, err = m.binaryValue(b, f, number, wireType, depth)
 		if err != nil {
 			return nil, err
+		}
+
+		if f != nil && f.Message() != nil && f.Cardinality() != protoreflect.Repeated {
+			if !slices.Contains(messages, number) {
+				messages = append(messages, number)
+			} else if m.halfAnys > halfAnys {
+				return nil, errSplitAny
+			}
 		}
 
 		isPart := isAny && wireType == protowire.BytesType
@@ -66,6 +81,9 @@ func (m *meter) binaryFields(b []byte, d protoreflect.MessageDescriptor, group p
 
 	if group != 0 {
 		return nil, errWireFormat
+	}
+	if (len(url) == 0) != (len(packed) == 0) {
+		m.halfAnys++
 	}
 	if len(url) > 0 {
 		return nil, m.binaryAny(string(url), packed, depth)

@@ -5,8 +5,8 @@ import (
 	"encoding/binary"
 	"io"
 	"math"
+	"math/rand/v2"
 	"net/http"
-	"strings"
 	"sync"
 	"time"
 
@@ -53,9 +53,9 @@ type Request struct {
 	err   error
 
 	// mu guards the fields below, because another goroutine calls Evict.
-	mu                   sync.Mutex
-	controller           http.ResponseController
-	isFinishing, isEnded bool
+	mu                 sync.Mutex
+	controller         http.ResponseController
+	isWriting, isEnded bool
 }
 
 // Slot is a place among the requests that a server runs at once.
@@ -103,30 +103,55 @@ func HeaderBytes(h http.Header) int64 {
 	return int64(bytes)
 }
 
-// Finish sends the response to a request of HTTP/2, also one that Begin has refused. The server would keep the request without a charge
-// until the client takes the response. So a client without any permission could fill the memory, by not reading.
-func (q *Request) Finish(r *http.Request) {
+// AwaitBody makes the request idle until Resume, while the server reads its body.
+func (q *Request) AwaitBody() { q.await(false) }
+
+// AwaitReader makes the request idle until Resume, while the server writes. An eviction ends the response.
+func (q *Request) AwaitReader() { q.await(true) }
+
+func (q *Request) await(isWriting bool) {
+	q.mu.Lock()
+	q.isWriting = isWriting
+	q.mu.Unlock()
+	q.client.Wait()
+}
+
+// Resume returns budget.ErrFull if the request was evicted.
+func (q *Request) Resume() error { return q.client.Work() }
+
+// Finish ends a request of HTTP/2, also one that Begin has refused. When its handler has returned, the server keeps the request until the
+// client takes the response, and accepts further ones. So a client could fill the memory by not reading.
+//
+// If the response has a body that is not flushed yet, Finish sends it as an idle client. That costs a frame, so it does this only for one
+// of oneIn requests, which is charged for all of them, and whose eviction closes the connection.
+func (q *Request) Finish(r *http.Request, isFlushed bool, oneIn int64) {
 	if r.ProtoMajor == 1 {
 		return // its connection has no other request
 	}
-	if r.Body != nil {
-		_ = r.Body.Close() // discards what has arrived of it
+	conn := ConnOf(r)
+	if isFlushed {
+		conn.noteUnsent(r)
+		return
 	}
-	if strings.HasPrefix(r.Header.Get("Content-Type"), "application/grpc") { // a flush would keep gRPC from retrying
-		ConnOf(r).noteUnsent(r)
+	if rand.N(oneIn) != 0 {
 		return
 	}
 
+	if r.Body != nil {
+		_ = r.Body.Close() // discards what has arrived of it
+	}
+	q.AwaitReader()
 	q.client.Close()
-	q.mu.Lock()
-	q.isFinishing = true
-	q.mu.Unlock()
-
-	waiting := q.client.Budget().NewClient(q) // the old one may have been evicted
+	var owner budget.Evictable = q
+	if conn != nil && oneIn > 1 {
+		owner = conn
+	}
+	waiting := q.client.Budget().NewClient(owner) // the old one may have been evicted
 	defer waiting.Close()
 	waiting.Wait()
 	charge := waiting.NewCharge()
-	charge.Force(min(BytesOf(r), budget.Small))
+	charge.Force(oneIn * BytesOf(r))
+
 	_ = q.controller.SetWriteDeadline(time.Now().Add(finishTimeout))
 	_ = q.controller.Flush() // the client may have left
 }
@@ -138,7 +163,7 @@ func (q *Request) Evict() {
 
 	switch {
 	case q.isEnded:
-	case q.isFinishing:
+	case q.isWriting:
 		_ = q.controller.SetWriteDeadline(time.Now())
 	default:
 		_ = q.controller.SetReadDeadline(time.Now())
@@ -251,7 +276,7 @@ func (q *Request) fill(n int) {
 	if q.Slot != nil {
 		q.Slot.Return()
 	}
-	q.client.Wait()
+	q.AwaitBody()
 	for len(q.ahead) < n && q.err == nil {
 		q.ahead, q.err = Grow(&q.message, q.ahead, q.likelyLength(n))
 		if q.err != nil {
@@ -262,7 +287,7 @@ func (q *Request) fill(n int) {
 		q.ahead = q.ahead[:len(q.ahead)+read]
 	}
 
-	refusal := q.client.Work()
+	refusal := q.Resume()
 	if refusal == nil && q.Slot != nil {
 		refusal = q.Slot.Retake()
 	}
