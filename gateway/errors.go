@@ -64,7 +64,7 @@ func passedLimit(code connect.Code, internal string) string {
 
 // isUnexpected reports whether a handler has failed with an error that it did not write for its callers: an ordinary Go
 // error, or the error of a call that the handler has made. The code of such an error says nothing about the request of
-// the client. Only codes about time and capacity apply to the client, too.
+// the client. Only codes about time and capacity apply to the client, too, unless they are those of another service.
 func isUnexpected(err error) bool {
 	e := new(connect.Error)
 	if !errors.As(err, &e) {
@@ -73,7 +73,7 @@ func isUnexpected(err error) bool {
 	switch e.Code() {
 	case connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled, connect.CodeResourceExhausted,
 		connect.CodeAborted:
-		return false
+		return rpc.HasForeignCode(e)
 	}
 	status, _ := statusOf(e)
 	return status.GetInternalText()

@@ -15,7 +15,8 @@ import (
 
 // keeps reports whether the error of the handler or of its interceptors asks for the commit of the turn.
 func (c *call) keeps(err error) bool {
-	if !rpc.Keeps(err) || c.isWatched() { // a watch stores nothing
+	// A watch stores nothing, and package process makes the kept error of a Turn its result.
+	if !rpc.Keeps(err) || c.isWatched() || c.origin == originProcess {
 		return false
 	}
 	isCutShort := c.turn.interruption() != nil && isContextError(err) // see handlerFailure
@@ -38,11 +39,6 @@ func (c *call) keep(err error) rpc.Result {
 // refuseKeep returns a failure if the turn cannot commit with an error.
 func (c *call) refuseKeep(err error) *rpc.Failure {
 	switch {
-	case c.origin == originProcess: // package process makes this a mistake of the workflow
-		f := rpc.FailedPrecondition("cajun.Keep does not work in a Turn: return a result, and let the workflow return the error: %v", err)
-		f.InternalText = true
-		f.Final = true
-		return f
 	case c.method.process != nil:
 		return notKept("cajun.Keep does not work at the start of a workflow", err)
 	case c.transaction == nil || c.peer == nil:

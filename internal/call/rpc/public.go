@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"connectrpc.com/connect/v2"
@@ -85,6 +86,20 @@ func isPrivate(e *connect.Error) bool {
 // IsForeign reports whether e is the error of another service, which a client of Connect has received. Its code, text and details
 // are not meant for the callers of this program.
 func IsForeign(e *connect.Error) bool { return e.IsRemote() && !isPrivate(e) }
+
+// foreignType is the full name of the error detail of MarkForeign.
+const foreignType = "cajun.state.v1.ForeignError"
+
+// MarkForeign notes that a failure still has the code and the details of another service's error.
+func (f *Failure) MarkForeign() {
+	f.InternalText = true
+	f.Details = append([]*connect.ErrorDetail{{Type: foreignType}}, f.detailsWithRoom()...)
+}
+
+// HasForeignCode reports whether e comes from a failure with MarkForeign.
+func HasForeignCode(e *connect.Error) bool {
+	return slices.ContainsFunc(e.Details(), func(d *connect.ErrorDetail) bool { return d.Type == foreignType })
+}
 
 // ForProgram returns the error of a call as programs get it. It marks a private error as remote, so that a server of Connect
 // does not send it to its client.

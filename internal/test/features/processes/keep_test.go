@@ -3,25 +3,54 @@ package processes
 import (
 	"context"
 	"errors"
-	"strings"
+	"fmt"
 	"testing"
 
+	"connectrpc.com/connect/v2"
+
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
-// TestKeepInTurn checks that a Turn whose error would keep its changes is refused with the reason.
+// TestKeepInTurn checks that a Turn commits once with its kept error, and that each run of the workflow gets that error.
 func TestKeepInTurn(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		c, pid := startOne(t, func(p *process) error {
-			return p.Turn("count", func(_ context.Context, o *order) error {
-				return errors.Join(o.set("count", 1), cajun.Keep(errors.New("refused")))
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		_, pid := startOne(t, func(p *process) error {
+			err := p.Turn("count", func(_ context.Context, o *order) error {
+				return errors.Join(o.set("count", o.number("count")+1), cajun.Keep(connect.NewError(connect.CodeOutOfRange, "refused")))
 			})
-		})
-		if reason := letter(t, c).Reason; !strings.Contains(reason, "cajun.Keep does not work in a Turn") {
-			t.Errorf("the dead letter says %q", reason)
+			return setEnd(p, fmt.Sprint(err))
+		}, mode)
+		if end := await(t, pid, "end").GetStringValue(); end != "out_of_range: refused" {
+			t.Errorf("the workflow has got %q", end)
 		}
-		if state := stateOf(t, pid); len(state.GetFields()) != 0 {
-			t.Errorf("the state is %v", state)
+		if count := stateOf(t, pid).GetFields()["count"].GetNumberValue(); count != 1 {
+			t.Errorf("the count is %v", count)
+		}
+	})
+}
+
+// TestErrorOfOtherServiceInReply checks that workflows can read the error of another service, and that their reply marks it as private.
+func TestErrorOfOtherServiceInReply(t *testing.T) {
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		c := startAgents(t, ask, func(p *process, _ int64) (int64, error) {
+			err := p.Step("charge", func(context.Context, string) error {
+				return cajun.Final(connect.NewError(connect.CodeResourceExhausted, "secret").WithRemote())
+			})
+			if connect.CodeOf(err) != connect.CodeResourceExhausted {
+				t.Errorf("the workflow has got %v", err)
+			}
+			return 0, err
+		}, mode)
+
+		pid := agent(c.Client(), "a")
+		for _, call := range []func(context.Context, *wrappedInt) (*wrappedInt, error){pid.Research, pid.Plan} {
+			_, err := call(t.Context(), number(1))
+			e, _ := errors.AsType[*connect.Error](err)
+			if !e.IsRemote() || !rpc.HasForeignCode(e) || cajun.OutcomeOf(err) != guarantee.Answered {
+				t.Errorf("a client would get %v", err)
+			}
 		}
 	})
 }
