@@ -21,18 +21,19 @@ import (
 const (
 	// present takes the place of a version for the code of this checkout.
 	present = "present"
-	// program, starter, renamer, alone, plain, notes and courier are the main packages of this folder.
+	// program, starter, renamer, alone, plain, notes, courier and throttle are the main packages of this folder.
 	program, starter = "internal/test/released/update/program", "internal/test/released/update/starter"
 	renamer          = "internal/test/released/update/renamer"
 	alone            = "internal/test/released/update/alone"
 	plain            = "internal/test/released/update/plain"
 	notes            = "internal/test/released/update/notes"
 	courier          = "internal/test/released/update/courier"
+	throttle         = "internal/test/released/update/throttle"
 )
 
 // sources are the folders that a release gets from this checkout. It keeps its own folders testdata, because generated code compiles
 // only with the Cajun of its generator.
-var sources = []string{program, starter, renamer, alone, plain, notes, courier, "internal/test/released/forum"}
+var sources = []string{program, starter, renamer, alone, plain, notes, courier, throttle, "internal/test/released/forum"}
 
 // builds has the binaries of one test run.
 var builds struct {
@@ -110,8 +111,12 @@ func build(checkout, source, pkg, binary string) error {
 	if err := os.WriteFile(binary+".json", overlay, 0o600); err != nil {
 		return err
 	}
+	tags := ""
+	if source != checkout {
+		tags = "released" // for programs that use what the release lacks
+	}
 	// Without symbols for debuggers, the link takes less time.
-	cmd := exec.Command("go", "build", "-overlay", binary+".json", "-ldflags=-s -w", "-o", binary, "./"+pkg)
+	cmd := exec.Command("go", "build", "-tags="+tags, "-overlay", binary+".json", "-ldflags=-s -w", "-o", binary, "./"+pkg)
 	cmd.Dir, cmd.Env = source, append(os.Environ(), usermodule.Flags("-buildvcs=false"), "GOWORK=off")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s does not compile in %s: %w\n%s", pkg, source, err, out)
