@@ -66,8 +66,5 @@ func forClient(e *connect.Error, noCallStatus bool) (visible *connect.Error, out
 	if text := rpc.ClientText(e.Message()); text != e.Message() {
 		e = rpc.Reworded(e, text, e.Details())
 	}
-	if status.GetOutcome() == rpc.OutcomeKept {
-		return e, "KEPT"
-	}
 	return e, strings.TrimPrefix(status.GetOutcome().String(), "OUTCOME_")
 }

@@ -66,6 +66,8 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 		e.needsLogin.Store(true)
 	}
 	switch {
+	case err != nil && cajun.OutcomeOf(err) == guarantee.Kept && !t.method.NoSideEffects():
+		return failed("%v. The call has committed its changes in spite of this error.", err), nil
 	case err != nil && c.isDone && !isTemporary(err): // for example, JSON cannot express the reply
 		return failed("%v. The call is done, and only its reply is missing. Do not repeat it.", err), nil
 	case err != nil && cajun.OutcomeOf(err) == guarantee.MaybeExecuted && !t.method.NoSideEffects():

@@ -222,7 +222,7 @@ func (a *activation) queuedKeys() (calls []journal.KeyedCall) {
 func (c *call) replay(stored *statev1.Reply) rpc.Result {
 	if !c.hasRequestOf(stored) {
 		effect := "has taken effect"
-		if f := stored.GetFailure(); f != nil && cajunv1.Outcome(f.GetOutcome()) != rpc.OutcomeKept {
+		if f := stored.GetFailure(); f != nil && cajunv1.Outcome(f.GetOutcome()) != cajunv1.Outcome_OUTCOME_KEPT {
 			effect = "has ended with an error"
 		}
 		return rpc.Failed(anotherRequest(c.CallID, stored, effect))

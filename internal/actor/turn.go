@@ -331,8 +331,7 @@ func (c *call) handle() (r rpc.Result) {
 	}
 	if t := a.shard.node.Tracer; t != nil && len(c.Headers) > 0 {
 		isStoredWork := c.durableOneWay() || c.origin == originProcess
-		isTimerOrProcess := c.origin == originTimer || c.origin == originProcess
-		ctx, c.turn.span = t.StartTurn(ctx, c.spanSubject(), c.Headers, isStoredWork, isTimerOrProcess)
+		ctx, c.turn.span = t.StartTurn(ctx, c.spanSubject(), c.Headers, isStoredWork)
 	}
 
 	var reply proto.Message

@@ -51,7 +51,6 @@ type Config struct {
 	MaxMessage int
 	// Metrics is nil without metrics.
 	Metrics *telemetry.Recorder
-	// Tracer is nil without traces.
-	Tracer *telemetry.Tracer
-	Logger *slog.Logger
+	Tracer  *telemetry.Tracer
+	Logger  *slog.Logger
 }

@@ -170,7 +170,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		o.scope = scope
 		o.joined, fail = scope.Join(&o.Call)
 	case o.Task.Kind == link.TaskListDead, o.Task.Kind == link.TaskReadQueue, o.Task.Kind == link.TaskReadWaits,
-		o.Task.Kind == link.TaskReadProcess:
+		o.Task.Kind == link.TaskReadProcess, o.Task.Kind == link.TaskReadTimer:
 		o.Level = guarantee.AtLeastOnce
 	case o.Task.Kind != link.TaskCall:
 		o.Level = guarantee.ExactlyOnce // the caller waits until the task is stored, whatever the level of the method is

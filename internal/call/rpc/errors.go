@@ -39,9 +39,6 @@ func OutcomeOf(err error) guarantee.Outcome {
 	return DecodeOutcome(statusOf(err).GetOutcome())
 }
 
-// OutcomeKept is the encoded form of guarantee.Kept.
-const OutcomeKept cajunv1.Outcome = 5
-
 // IsOfHandler reports whether an error with this outcome is one that the handler has returned.
 func IsOfHandler(o guarantee.Outcome) bool { return o == guarantee.Answered || o == guarantee.Kept }
 
@@ -54,7 +51,7 @@ func DecodeOutcome(o cajunv1.Outcome) guarantee.Outcome {
 		return guarantee.NotCommitted
 	case cajunv1.Outcome_OUTCOME_ANSWERED:
 		return guarantee.Answered
-	case OutcomeKept:
+	case cajunv1.Outcome_OUTCOME_KEPT:
 		return guarantee.Kept
 	}
 	return guarantee.MaybeExecuted
@@ -70,7 +67,7 @@ func EncodeOutcome(o guarantee.Outcome) cajunv1.Outcome {
 	case guarantee.Answered:
 		return cajunv1.Outcome_OUTCOME_ANSWERED
 	case guarantee.Kept:
-		return OutcomeKept
+		return cajunv1.Outcome_OUTCOME_KEPT
 	}
 	return cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED
 }

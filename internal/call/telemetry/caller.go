@@ -21,7 +21,7 @@ var (
 )
 
 const (
-	outcomes = int(guarantee.Answered) + 1
+	outcomes = int(guarantee.Kept) + 1
 	// maxCallers bounds the number of methods that a node counts its own calls of, because a client of a gateway may use
 	// any name. All further methods count as one.
 	maxCallers = 4096
@@ -29,7 +29,7 @@ const (
 
 // outcomeNames are the names of the outcomes in attributes.
 var outcomeNames = [outcomes]string{guarantee.MaybeExecuted: "maybe_executed", guarantee.NotExecuted: "not_executed",
-	guarantee.NotCommitted: "not_committed", guarantee.Answered: "answered"}
+	guarantee.NotCommitted: "not_committed", guarantee.Answered: "answered", guarantee.Kept: "kept"}
 
 // Caller counts the calls that this node makes to one method.
 type Caller struct {

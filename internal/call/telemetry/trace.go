@@ -172,7 +172,7 @@ func (t *Tracer) StartTransaction(ctx context.Context) (context.Context, *Span) 
 // StartTurn returns the context of a turn or a step, with all that the headers of its call carry. It begins a span if they belong to a
 // sampled trace. A stored call gets a link to the span that has stored it. What a timer has started also begins a trace of its own,
 // because a timer can run for years.
-func (t *Tracer) StartTurn(ctx context.Context, s Subject, headers map[string]string, isStored, _ bool) (context.Context, *Span) {
+func (t *Tracer) StartTurn(ctx context.Context, s Subject, headers map[string]string, isStored bool) (context.Context, *Span) {
 	if t == nil || len(headers) == 0 {
 		return ctx, nil
 	}

@@ -57,7 +57,7 @@ func TestStatus(t *testing.T) {
 		recorder.Reset()
 		ctx, call := tracer.StartCall(t.Context(), subject, nil, false)
 		_, headers := tracer.Inject(ctx, nil)
-		_, turn := tracer.StartTurn(t.Context(), subject, headers, false, false)
+		_, turn := tracer.StartTurn(t.Context(), subject, headers, false)
 		turn.End(code, "no")
 		call.End(code, "no")
 		fault := slices.Contains([]string{"unknown", "deadline_exceeded", "unimplemented", "internal", "unavailable", "data_loss"},
