@@ -286,7 +286,9 @@ func TestClientsWithoutPermissionGiveWay(t *testing.T) {
 			t.Errorf("the socket without permission has ended with %v", denied.err)
 		}
 
-		member.desk("call", 3, "Look", "a", `,"request":{}`+strings.Repeat(" ", 10_000)).want(`3 {"desk":"a"} last`)
+		synctest.Wait()
+		defer leaveRoomForSmall(o.Node(0), 0)()
+		member.desk("call", 3, "Look", "a", "").want(`3 {"desk":"a"} last`)
 		time.Sleep(time.Second)
 		select {
 		case got := <-stalled:
