@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -35,9 +36,11 @@ func testKeys(numbers ...byte) map[byte][]byte {
 
 // TestEncryptionConforms uses PostgreSQL, because the suite demands commits of 1 MiB. The other stores have no room for the overhead then.
 func TestEncryptionConforms(t *testing.T) {
-	thorough.Only(t, "the suite takes a minute on PostgreSQL")
+	thorough.Only(t, "the suite takes long on PostgreSQL")
+	url := pgtest.New(t, "").Conn
+	var schemas atomic.Int64
 	statetest.Run(t, func(t testing.TB) state.Store {
-		inner, err := pgstate.Open(t.Context(), pgtest.New(t, "").Conn)
+		inner, err := pgstate.Open(t.Context(), url, pgstate.WithSchema(fmt.Sprint("s", schemas.Add(1))))
 		if err != nil {
 			t.Fatal(err)
 		}
