@@ -2,11 +2,14 @@
 
 /** Returns a client that sends calls, streams and watches over one WebSocket. While only the socket fails, it warns and uses HTTP. */
 export function connect(baseUrl: string | URL | readonly (string | URL)[] | undefined, options: SocketOptions): LiveSocket;
-/** Returns a client for a gateway. With a list, it takes the next gateway after each failure. The default is the page's own origin. */
+/** Returns a client with only watches. With a list, it takes the next gateway after each failure. The default is the page's own origin. */
 export function connect(baseUrl?: string | URL | readonly (string | URL)[], options?: Options): Live;
 
 export interface Options {
-  /** The headers of each connection. After `unauthenticated`, a function is asked again before a stream or a watch ends with that error. */
+  /**
+   * The headers of each connection. After `unauthenticated`, a function is asked again before a stream or a watch ends with that error.
+   * Return a new token 30 s before the old one expires, because a call with an expired one fails.
+   */
   headers?: Record<string, string> | (() => Record<string, string> | Promise<Record<string, string>>);
   /** Is told when the connection begins to work or fails. The script connects again by itself, and the watches lose nothing. */
   onStatus?: (status: "online" | "offline", reason?: { code: string; message?: string }) => void;
@@ -83,6 +86,6 @@ export interface CallError extends Omit<WatchError, "restarted"> {
   outcome?: "NOT_EXECUTED" | "NOT_COMMITTED" | "MAYBE_EXECUTED" | "ANSWERED" | "KEPT";
   /** The seconds to wait after load shedding. */
   retryAfter?: number;
-  /** True if a stream is being opened again, so events may be missing. A call that you make now reaches the actor after the opening. */
+  /** True if a stream is being opened again, or after an outage, so events may be missing. A call that you make now reaches the actor after the opening. */
   missed?: boolean;
 }

@@ -22,8 +22,12 @@ var FINAL_CODES = [
   "unauthenticated"
 ];
 var PASSING_CODES = ["canceled", "unknown", "deadline_exceeded", "resource_exhausted", "aborted", "internal", "unavailable"];
+var SIZE_DETAIL = { type: "cajun.v1.ExceededLimit", value: "CAQ" };
 function mayPass(failure) {
-  return PASSING_CODES.includes(failure.code);
+  return PASSING_CODES.includes(failure.code) && !isTooLarge(failure);
+}
+function isTooLarge({ outcome, details = [] }) {
+  return outcome === "NOT_EXECUTED" && details.some(({ type, value }) => type === SIZE_DETAIL.type && value?.startsWith(SIZE_DETAIL.value));
 }
 function isRefusal(failure) {
   return ["invalid_argument", "permission_denied", "unauthenticated"].includes(failure.code);
@@ -58,6 +62,7 @@ function timeLeft(deadline) {
 }
 
 // src/page.js
+var HEADER_PAUSES_MS = [0, 250, 500, 1e3, 2e3];
 function guard(callback, ...values) {
   const report = globalThis.reportError ?? console.error;
   try {
@@ -66,6 +71,21 @@ function guard(callback, ...values) {
   } catch (error) {
     report(error);
   }
+}
+function withPauses(headers) {
+  let failed;
+  return async () => {
+    if (failed && Date.now() - failed.at < HEADER_PAUSES_MS[failed.round]) throw failed.error;
+    try {
+      const given = await headers();
+      failed = void 0;
+      return given;
+    } catch (error) {
+      const round = failed ? Math.min(failed.round + 1, HEADER_PAUSES_MS.length - 1) : 0;
+      failed = { error, at: Date.now(), round };
+      throw error;
+    }
+  };
 }
 async function askForHeaders(settings, signal, timeoutMs = SILENCE_MS) {
   let given;
@@ -143,9 +163,11 @@ function isUnicode(text) {
 
 // src/protocol.js
 var WATCH_PATH = "/cajun.watch.v1.WatchService/Watch";
+var SOCKET_PATH = "/cajun/socket";
 var RENEW_QUERY = "?renew";
 var PREFIX_BYTES = 5;
 var END_FLAG = 2;
+var CONTENT_TOO_LARGE = 413;
 var CODE_OF_STATUS = {
   400: "internal",
   401: "unauthenticated",
@@ -167,6 +189,10 @@ function openStream(url, headers, json, signal) {
 async function failureOf(response) {
   const body = await response.json().catch(() => void 0);
   if (isFailure(body)) return withStatus(body, response.headers);
+  if (response.status === CONTENT_TOO_LARGE) {
+    const message = "the request is too large for a proxy: send less, or raise the proxy's limit, such as client_max_body_size of nginx";
+    return { code: "resource_exhausted", message, outcome: "NOT_EXECUTED", details: [{ ...SIZE_DETAIL }] };
+  }
   return { code: CODE_OF_STATUS[response.status] ?? "unknown", message: `the gateway or a proxy has answered with the status ${response.status}` };
 }
 function withStatus(failure, headers) {
@@ -224,6 +250,11 @@ async function probe(settings, gateway, signal) {
   const failure = await readStream(response, () => {
   });
   if (failure?.code === "unavailable") throw failure;
+}
+async function askWhyNoSocket(gateway, signal) {
+  const failure = await fetch(gateway + SOCKET_PATH, { cache: "no-store", signal }).then(failureOf, () => void 0);
+  const isPassing = failure?.code === "unavailable" || failure?.code === "resource_exhausted";
+  return isPassing && failure.outcome ? { code: failure.code, message: failure.message } : void 0;
 }
 
 // src/seat.js
@@ -346,16 +377,21 @@ function limitedOrigin(gateway) {
 }
 
 // src/watch_group.js
-var WATCHES_PER_GROUP = 256;
 var GATHER_MS = 10;
 var POLL_MS = 1e3;
 var BUSY_POLL_MS = 100;
 var WatchGroup = class {
   #settings;
   #gateway;
+  #capacity;
   #events;
   /** @type {Map<number, Opening>} */
   #watches = /* @__PURE__ */ new Map();
+  /**
+   * The watches of the last request. Some may have been removed since.
+   * @type {Opening[]}
+   */
+  #sent = [];
   #seat = new Seat(() => this.#followSeat());
   /** @type {AbortController | undefined} */
   #request;
@@ -373,15 +409,27 @@ var WatchGroup = class {
   /**
    * @param {Settings} settings
    * @param {string} gateway
+   * @param {number} capacity
    * @param {GroupEvents} events
    */
-  constructor(settings, gateway, events) {
+  constructor(settings, gateway, capacity, events) {
     this.#settings = settings;
     this.#gateway = gateway;
+    this.#capacity = capacity;
     this.#events = events;
   }
   hasRoom() {
-    return this.#watches.size < WATCHES_PER_GROUP;
+    return this.#watches.size < this.#capacity;
+  }
+  get sentCount() {
+    return this.#sent.length;
+  }
+  /** Removes the largest watch of the last request, and opens the request again. It returns the watch unless that has been stopped. */
+  takeLargest() {
+    const size = ({ method, key, json }) => method.length + key.length + json.length;
+    const [largest] = this.#sent.toSorted((a, b) => size(b) - size(a));
+    this.#openAfter(GATHER_MS);
+    return this.#drop(largest.id) ? largest : void 0;
   }
   /** @param {Opening} opening */
   add(opening) {
@@ -462,6 +510,7 @@ var WatchGroup = class {
     signal.throwIfAborted();
     const watches = [...this.#watches.values()].sort((a, b) => Number(Boolean(a.tag)) - Number(Boolean(b.tag)));
     const asked = watches.map(({ method, key, json, tag, resend }) => ({ method, key, json, tag, resend: resend || this.#isPoll }));
+    this.#sent = watches;
     this.#isChanged = false;
     this.#expectBytes(signal);
     const response = await openStream(this.#gateway + WATCH_PATH, headers, JSON.stringify({ watches: asked }), signal);
@@ -528,6 +577,7 @@ var WatchGroup = class {
 };
 
 // src/http_link.js
+var WATCHES_PER_GROUP = 256;
 var HttpLink = class {
   answersSends = true;
   #settings;
@@ -578,6 +628,10 @@ var HttpLink = class {
     if (lane.length === 1) this.#work(actor, lane);
   }
   /** @param {number} id */
+  hasSent(id) {
+    return this.#tasks.get(id)?.isSent ?? true;
+  }
+  /** @param {number} id */
   cancel(id) {
     this.#tasks.get(id)?.life.abort();
     this.#tasks.delete(id);
@@ -596,9 +650,11 @@ var HttpLink = class {
     return remains;
   }
   #groupWithRoom() {
-    const known = [...this.#groups].find((group2) => group2.hasRoom());
-    if (known) return known;
-    const group = new WatchGroup(this.#settings, this.#gateway, {
+    return [...this.#groups].find((group) => group.hasRoom()) ?? this.#newGroup(WATCHES_PER_GROUP);
+  }
+  /** @param {number} capacity */
+  #newGroup(capacity) {
+    const group = new WatchGroup(this.#settings, this.#gateway, capacity, {
       answered: () => {
         this.#answeredAt = Math.min(this.#answeredAt, Date.now());
         this.#events.answered();
@@ -615,9 +671,22 @@ var HttpLink = class {
    * @param {Failure} failure
    */
   #groupFailed(group, failure) {
+    if (isTooLarge(failure)) return this.#shrink(group, failure);
     const hasOthers = this.#groups.size > 1 || this.#tasks.size > 0;
     if (failure.code === "resource_exhausted" && hasOthers) group.reject(failure);
     else this.#events.ended(failure);
+  }
+  /**
+   * Gives the largest watch of a request that is too large a request of its own. If it had one, the refusal is its answer.
+   * @param {WatchGroup} group
+   * @param {Failure} error
+   */
+  #shrink(group, error) {
+    const wasAlone = group.sentCount === 1;
+    const largest = group.takeLargest();
+    if (!largest) return;
+    if (wasAlone) this.#deliver({ id: largest.id, error, last: true });
+    else this.#newGroup(1).add(largest);
   }
   /**
    * @param {string} actor
@@ -711,7 +780,7 @@ var HttpLink = class {
     this.#hasDelivered ||= frame.reply !== void 0;
     this.#events.frame(frame);
   }
-  /** Ends the link unless the gateway can be reached. One failed request does not tell: a proxy also rejects large and slow ones. */
+  /** Ends the link unless the gateway can be reached. One failed request does not tell: a proxy also rejects slow ones. */
   async #check() {
     if (this.#checking || this.#life.signal.aborted) return;
     const checking = new AbortController();
@@ -777,6 +846,9 @@ var SocketLink = class {
     const head = JSON.stringify({ type, id: isSend ? void 0 : id, method, key, ...fields });
     this.#write(`${head.slice(0, -1)},"request":${json}}`);
   }
+  hasSent() {
+    return true;
+  }
   /** @param {number} id */
   cancel(id) {
     this.#write(JSON.stringify({ type: "cancel", id }));
@@ -811,7 +883,7 @@ var SocketLink = class {
   async #open(gateway, patienceMs) {
     this.#headers = await this.#headersFrame(SILENCE_MS);
     if (this.#life.signal.aborted) return;
-    const url = new URL(`${gateway}/cajun/socket${RENEW_QUERY}`, globalThis.location?.href);
+    const url = new URL(gateway + SOCKET_PATH + RENEW_QUERY, globalThis.location?.href);
     const socket = new WebSocket(url.href.replace(/^http/, "ws"));
     this.#socket = socket;
     this.#expectFrame(patienceMs, "the gateway has not answered on the WebSocket");
@@ -925,7 +997,8 @@ var STATES = {
   idle: { holds: [], on: { needSocket: "opening", needHttp: "plain", ...LEAVE } },
   // A socket waits for the gateway's first frame.
   opening: { holds: ["socket"], on: { ready: "socket", socketFailed: "probing", ...LEAVE } },
-  // An ordinary request finds out whether only the socket has failed. The gateway may just have come back, so that has to happen twice.
+  // Ordinary requests find out whether something blocks only sockets. The gateway may just have come back, so that has to happen twice.
+  // A gateway that itself refuses sockets for now counts as unreachable.
   probing: { holds: [], on: { reachable: "opening", blocked: "http", unreachable: "waiting", timeout: "waiting", ...LEAVE } },
   socket: { holds: ["socket"], uses: "socket", on: { closing: "closing", socketFailed: "probing", socketLost: "waiting", ...LEAVE } },
   // A planned close. New calls wait for the next link, so that they overtake none.
@@ -950,6 +1023,7 @@ var STATES = {
 var FIRST_PLAIN_PAUSE_MS = 1e3;
 var STRIKES = 2;
 var OPENING_MS = 4e3;
+var REFUSAL_MS = 400;
 var FIRST_TRIAL_MS = 2e3;
 var LONGEST_TRIAL_MS = 3e4;
 var SWITCHING_MS = 1e3;
@@ -978,6 +1052,7 @@ var Connection = class {
   #strikes = 0;
   #trials = 0;
   #socketFailure = "";
+  /** The console has had a warning since the last healthy socket. */
   #hasWarned = false;
   /** When a socket was last replaced for its cookies, and when the last planned close has ended. */
   #retiredAt = -Infinity;
@@ -1077,6 +1152,7 @@ var Connection = class {
       if (this.#socket.isHealthy()) {
         this.#strikes = 0;
         this.#trials = 0;
+        this.#hasWarned = false;
       }
       links.push(this.#socket);
       this.#socket = void 0;
@@ -1140,7 +1216,8 @@ var Connection = class {
   }
   /** @param {AbortSignal} signal */
   async #probe(signal) {
-    const failure = await probe(this.#settings, this.#url(), signal).catch(asFailure);
+    const refusal = askWhyNoSocket(this.#url(), signal);
+    const failure = await probe(this.#settings, this.#url(), signal).then(() => within(REFUSAL_MS, refusal), asFailure);
     if (signal.aborted) return;
     this.#strikes = failure ? 0 : this.#strikes + 1;
     if (failure) this.#dispatch("unreachable", failure);
@@ -1172,6 +1249,12 @@ var Connection = class {
     this.#hasWarned = true;
   }
 };
+function within(ms, promise) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => resolve(void 0), ms);
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
 
 // src/subscription.js
 var LAST_ROUND_WITH_EVENTS = 4;
@@ -1187,7 +1270,7 @@ var Subscription = class {
   /** The callback has been told of a failure that lasts. */
   #isWarned = false;
   /**
-   * Why a stream had to be opened again.
+   * Why a stream may have missed events.
    * @type {Failure | undefined}
    */
   #interruption;
@@ -1243,7 +1326,8 @@ var Subscription = class {
     guard(this.#callback, reply, error && { ...forPage(error, false), ...restarted && { restarted } });
   }
   /**
-   * Takes the last frame of an opening, and returns what has to follow. Only the gateway's own answer can end a subscription.
+   * Takes the last frame of an opening, and returns what has to follow. Only the gateway's own answer, or a request that is
+   * too large, can end a subscription.
    * @param {Frame} frame
    * @returns {"end" | "renew" | "pause"}
    */
@@ -1256,6 +1340,7 @@ var Subscription = class {
     }
     this.#wasOpen = this.#type === "stream" && error.outcome !== "NOT_EXECUTED";
     if (this.#wasOpen) this.interrupt(error);
+    else this.delay(error);
     return this.renewal === "connection" ? "end" : "renew";
   }
   /**
@@ -1264,6 +1349,13 @@ var Subscription = class {
    */
   interrupt(reason) {
     this.renewal = "nothing";
+    this.delay(reason);
+  }
+  /**
+   * Notes why the next opening is late, even if it is the first one.
+   * @param {Failure} reason
+   */
+  delay(reason) {
     if (this.#type === "stream") this.#interruption = reason;
   }
   /**
@@ -1324,14 +1416,14 @@ var Session = class {
   /** @type {Map<number, Operation>} */
   #sent = /* @__PURE__ */ new Map();
   #lastId = 0;
-  /** When the outage began. */
-  #offlineAt = Infinity;
+  /** @type {{ since: number, reason: Failure } | undefined} */
+  #outage;
   #isClosed = false;
   /** @param {Settings} settings */
   constructor(settings) {
     this.#settings = settings;
     this.#connection = new Connection(settings, {
-      needsLink: () => this.#queued.size > 0 || this.#offlineAt < Infinity,
+      needsLink: () => this.#queued.size > 0 || this.#outage !== void 0,
       linkReady: () => this.#flush(),
       linkEnded: (link, remains, reason) => this.#linkEnded(link, remains, reason),
       frame: (frame) => this.#receive(frame),
@@ -1418,11 +1510,13 @@ var Session = class {
     if (op instanceof Call && op.isSend && !link.answersSends) {
       this.#move(op);
     } else {
-      const timer = deadline ? setTimeout(() => this.#giveUp(op), timeLeft(deadline) + LATE_MS) : void 0;
+      const timer = deadline ? setTimeout(() => this.#giveUp(op, link.hasSent(id)), timeLeft(deadline) + LATE_MS) : void 0;
       this.#move(op, { is: "sent", id, link, at: Date.now(), timer });
     }
     link.send(op.opening(id));
-    if (op instanceof Subscription) op.opened();
+    if (op instanceof Call) return;
+    if (this.#outage && !op.hasBegun) op.delay(this.#outage.reason);
+    op.opened();
   }
   /** @param {Operation} op */
   #stop(op) {
@@ -1430,10 +1524,14 @@ var Session = class {
     this.#move(op);
     if (place?.is === "sent") place.link.cancel(place.id);
   }
-  /** @param {Operation} op */
-  #giveUp(op) {
+  /**
+   * @param {Operation} op
+   * @param {boolean} isSent
+   */
+  #giveUp(op, isSent) {
     this.#stop(op);
-    op.end({ code: "deadline_exceeded", message: "the gateway has not answered by the deadline", outcome: "MAYBE_EXECUTED" });
+    if (isSent) op.end({ code: "deadline_exceeded", message: "the gateway has not answered by the deadline", outcome: "MAYBE_EXECUTED" });
+    else this.#refuse(op, "deadline_exceeded", "the deadline passed before the call was sent");
   }
   /**
    * @param {Operation} op
@@ -1534,17 +1632,18 @@ var Session = class {
     }
   }
   #online() {
-    this.#offlineAt = Infinity;
+    this.#outage = void 0;
     if (!this.#isClosed) this.#settings.onStatus("online");
   }
   /** @param {Failure} reason */
   #offline(reason) {
-    this.#offlineAt = Math.min(this.#offlineAt, Date.now());
+    const since = this.#outage?.since ?? Date.now();
+    this.#outage = { since, reason };
     if (!this.#isClosed) this.#settings.onStatus("offline", reason);
     if (isRefusal(reason)) {
       for (const call of this.#queuedCalls()) this.#refuse(call, reason.code, reason.message);
     }
-    if (isRefusal(reason) || Date.now() - this.#offlineAt >= HIDDEN_MS) {
+    if (isRefusal(reason) || Date.now() - since >= HIDDEN_MS) {
       for (const op of this.#subscriptions()) {
         if (this.#places.has(op)) op.warn(reason);
       }
@@ -1562,7 +1661,7 @@ export function connect(baseUrl = "", options = {}) {
   const settings = {
     gateways,
     wantsSocket: socket,
-    headers: typeof headers === "function" ? headers : () => headers,
+    headers: typeof headers === "function" ? withPauses(headers) : () => headers,
     onError,
     onStatus(now, reason) {
       if (now === status) return;
@@ -1583,7 +1682,7 @@ export function connect(baseUrl = "", options = {}) {
       closing?.close();
     }
   };
-  if (!socket) return live;
+  if (!socket) return { ...live, call: needSocket, send: needSocket, stream: needSocket };
   const liveSocket = {
     ...live,
     call: (method, key, request, callOptions) => new Promise((resolve, reject) => {
@@ -1599,6 +1698,9 @@ export function connect(baseUrl = "", options = {}) {
     }
   };
   return liveSocket;
+}
+function needSocket() {
+  throw new TypeError("call, send and stream need a socket: use connect(url, { socket: true })");
 }
 function targetOf(type, method, key, request, callback) {
   if (typeof method !== "string" || typeof key !== "string" || typeof callback !== "function") {

@@ -5,7 +5,7 @@
 import { FIRST_PAUSE_MS, asFailure, backoff, unavailable } from "./failure.js";
 import { HttpLink } from "./http_link.js";
 import { HEALTHY_MS, SILENCE_MS } from "./link.js";
-import { probe } from "./protocol.js";
+import { askWhyNoSocket, probe } from "./protocol.js";
 import { RENEW_MS, SocketLink } from "./socket_link.js";
 import { STATES } from "./states.js";
 
@@ -15,6 +15,8 @@ const FIRST_PLAIN_PAUSE_MS = 1000;
 const STRIKES = 2;
 /** How long each of them may take, so that a call that waits for 10 s still gets to use HTTP. A later trial has more time. */
 const OPENING_MS = 4000;
+/** How much longer than the probe the socket's path may take to answer. What blocks sockets may also hold that request. */
+const REFUSAL_MS = 400;
 /** The pause before a trial of a socket doubles from the first value to the second. */
 const FIRST_TRIAL_MS = 2000;
 const LONGEST_TRIAL_MS = 30_000;
@@ -68,6 +70,7 @@ export class Connection {
   #strikes = 0;
   #trials = 0;
   #socketFailure = "";
+  /** The console has had a warning since the last healthy socket. */
   #hasWarned = false;
   /** When a socket was last replaced for its cookies, and when the last planned close has ended. */
   #retiredAt = -Infinity;
@@ -184,6 +187,7 @@ export class Connection {
       if (this.#socket.isHealthy()) {
         this.#strikes = 0;
         this.#trials = 0;
+        this.#hasWarned = false;
       }
       links.push(this.#socket);
       this.#socket = undefined;
@@ -253,7 +257,8 @@ export class Connection {
 
   /** @param {AbortSignal} signal */
   async #probe(signal) {
-    const failure = await probe(this.#settings, this.#url(), signal).catch(asFailure);
+    const refusal = askWhyNoSocket(this.#url(), signal);
+    const failure = await probe(this.#settings, this.#url(), signal).then(() => within(REFUSAL_MS, refusal), asFailure);
     if (signal.aborted) return;
 
     this.#strikes = failure ? 0 : this.#strikes + 1;
@@ -289,4 +294,18 @@ export class Connection {
     if (!this.#hasWarned) console.warn(NO_SOCKET + this.#socketFailure);
     this.#hasWarned = true;
   }
+}
+
+/**
+ * Returns the value of a promise, or undefined if that takes too long.
+ * @template T
+ * @param {number} ms
+ * @param {Promise<T>} promise
+ * @returns {Promise<T | undefined>}
+ */
+function within(ms, promise) {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => resolve(undefined), ms);
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 }

@@ -20,9 +20,20 @@ const FINAL_CODES = ["invalid_argument", "not_found", "already_exists", "permiss
   "unimplemented", "data_loss", "unauthenticated"];
 const PASSING_CODES = ["canceled", "unknown", "deadline_exceeded", "resource_exhausted", "aborted", "internal", "unavailable"];
 
+/** The detail of an error whose limit is LIMIT_SIZE. Further fields can follow in its value. */
+export const SIZE_DETAIL = { type: "cajun.v1.ExceededLimit", value: "CAQ" };
+
 /** @param {Failure} failure */
 export function mayPass(failure) {
-  return PASSING_CODES.includes(failure.code);
+  return PASSING_CODES.includes(failure.code) && !isTooLarge(failure);
+}
+
+/**
+ * Reports whether a request was refused for its size. With another outcome, the limit is that of something else, such as the state.
+ * @param {Failure} failure
+ */
+export function isTooLarge({ outcome, details = [] }) {
+  return outcome === "NOT_EXECUTED" && details.some(({ type, value }) => type === SIZE_DETAIL.type && value?.startsWith(SIZE_DETAIL.value));
 }
 
 /**

@@ -1,11 +1,13 @@
 /** @import { Failure } from "./failure.js" */
 /** @import { Frame, Link, Opening, Remains } from "./link.js" */
 /** @import { Settings } from "./page.js" */
-import { asFailure } from "./failure.js";
+import { asFailure, isTooLarge } from "./failure.js";
 import { HEALTHY_MS, MAX_WAITING, SILENCE_MS, timeLeft } from "./link.js";
 import { askForHeaders, toHeaders } from "./page.js";
 import { RENEW_QUERY, failureOf, openStream, probe, readStream } from "./protocol.js";
 import { WatchGroup } from "./watch_group.js";
+
+const WATCHES_PER_GROUP = 256;
 
 /**
  * @typedef {object} HttpEvents
@@ -80,6 +82,11 @@ export class HttpLink {
   }
 
   /** @param {number} id */
+  hasSent(id) {
+    return this.#tasks.get(id)?.isSent ?? true;
+  }
+
+  /** @param {number} id */
   cancel(id) {
     this.#tasks.get(id)?.life.abort();
     this.#tasks.delete(id);
@@ -102,10 +109,12 @@ export class HttpLink {
   }
 
   #groupWithRoom() {
-    const known = [...this.#groups].find((group) => group.hasRoom());
-    if (known) return known;
+    return [...this.#groups].find((group) => group.hasRoom()) ?? this.#newGroup(WATCHES_PER_GROUP);
+  }
 
-    const group = new WatchGroup(this.#settings, this.#gateway, {
+  /** @param {number} capacity */
+  #newGroup(capacity) {
+    const group = new WatchGroup(this.#settings, this.#gateway, capacity, {
       answered: () => {
         this.#answeredAt = Math.min(this.#answeredAt, Date.now());
         this.#events.answered();
@@ -123,10 +132,25 @@ export class HttpLink {
    * @param {Failure} failure
    */
   #groupFailed(group, failure) {
+    if (isTooLarge(failure)) return this.#shrink(group, failure);
+
     // A full gateway still serves the requests that it has accepted.
     const hasOthers = this.#groups.size > 1 || this.#tasks.size > 0;
     if (failure.code === "resource_exhausted" && hasOthers) group.reject(failure);
     else this.#events.ended(failure);
+  }
+
+  /**
+   * Gives the largest watch of a request that is too large a request of its own. If it had one, the refusal is its answer.
+   * @param {WatchGroup} group
+   * @param {Failure} error
+   */
+  #shrink(group, error) {
+    const wasAlone = group.sentCount === 1;
+    const largest = group.takeLargest();
+    if (!largest) return;
+    if (wasAlone) this.#deliver({ id: largest.id, error, last: true });
+    else this.#newGroup(1).add(largest);
   }
 
   /**
@@ -231,7 +255,7 @@ export class HttpLink {
     this.#events.frame(frame);
   }
 
-  /** Ends the link unless the gateway can be reached. One failed request does not tell: a proxy also rejects large and slow ones. */
+  /** Ends the link unless the gateway can be reached. One failed request does not tell: a proxy also rejects slow ones. */
   async #check() {
     if (this.#checking || this.#life.signal.aborted) return;
     const checking = new AbortController();

@@ -4,7 +4,7 @@
 /** @import { Settings } from "./page.js" */
 /** @import { Target } from "./subscription.js" */
 import { Call, isUnicode } from "./call.js";
-import { guard } from "./page.js";
+import { guard, withPauses } from "./page.js";
 import { Session } from "./session.js";
 import { Subscription } from "./subscription.js";
 
@@ -23,7 +23,7 @@ export function connect(baseUrl = "", options = {}) {
   const settings = {
     gateways,
     wantsSocket: socket,
-    headers: typeof headers === "function" ? headers : () => headers,
+    headers: typeof headers === "function" ? withPauses(headers) : () => headers,
     onError,
     onStatus(now, reason) {
       if (now === status) return;
@@ -49,7 +49,7 @@ export function connect(baseUrl = "", options = {}) {
       closing?.close();
     },
   };
-  if (!socket) return live;
+  if (!socket) return { ...live, call: needSocket, send: needSocket, stream: needSocket };
 
   /** @type {LiveSocket} */
   const liveSocket = {
@@ -67,6 +67,11 @@ export function connect(baseUrl = "", options = {}) {
     },
   };
   return liveSocket;
+}
+
+/** @returns {never} */
+function needSocket() {
+  throw new TypeError("call, send and stream need a socket: use connect(url, { socket: true })");
 }
 
 /**

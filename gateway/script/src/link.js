@@ -43,6 +43,7 @@
  * @property {boolean} answersSends whether a send gets a last frame even if it succeeds
  * @property {() => boolean} isHealthy whether the link has worked well enough that its end is a new failure, and not one more in a row
  * @property {(opening: Opening) => void} send
+ * @property {(id: number) => boolean} hasSent whether a call that has not ended may have left the page
  * @property {(id: number) => void} cancel
  * @property {() => Remains} close
  */

@@ -4,6 +4,12 @@ import { asFailure, unavailable } from "./failure.js";
 import { SILENCE_MS } from "./link.js";
 
 /**
+ * The pauses after the function for the headers has thrown once, twice, and so on. They stay short, because a gateway holds an event
+ * for only 30 s.
+ */
+const HEADER_PAUSES_MS = [0, 250, 500, 1000, 2000];
+
+/**
  * Settings has the arguments of connect.
  * @typedef {object} Settings
  * @property {string[]} gateways without a slash at the end
@@ -27,6 +33,28 @@ export function guard(callback, ...values) {
   } catch (error) {
     report(error);
   }
+}
+
+/**
+ * Spares a function for the headers that keeps throwing. During a pause, the returned function throws the last error again.
+ * @param {Settings["headers"]} headers
+ * @returns {Settings["headers"]}
+ */
+export function withPauses(headers) {
+  /** @type {{ error: unknown, at: number, round: number } | undefined} */
+  let failed;
+  return async () => {
+    if (failed && Date.now() - failed.at < HEADER_PAUSES_MS[failed.round]) throw failed.error;
+    try {
+      const given = await headers();
+      failed = undefined;
+      return given;
+    } catch (error) {
+      const round = failed ? Math.min(failed.round + 1, HEADER_PAUSES_MS.length - 1) : 0;
+      failed = { error, at: Date.now(), round };
+      throw error;
+    }
+  };
 }
 
 /**

@@ -2,15 +2,17 @@
 
 /** @import { Failure } from "./failure.js" */
 /** @import { Settings } from "./page.js" */
-import { isFailure, unavailable } from "./failure.js";
+import { SIZE_DETAIL, isFailure, unavailable } from "./failure.js";
 import { askForHeaders } from "./page.js";
 
 export const WATCH_PATH = "/cajun.watch.v1.WatchService/Watch";
+export const SOCKET_PATH = "/cajun/socket";
 /** Tells the gateway that the script renews expired credentials. Gateways that do not know the parameter ignore it. */
 export const RENEW_QUERY = "?renew";
 
 const PREFIX_BYTES = 5;
 const END_FLAG = 2;
+const CONTENT_TOO_LARGE = 413;
 
 /**
  * The Connect protocol gives these codes to an answer without one, such as that of a proxy.
@@ -37,13 +39,18 @@ export function openStream(url, headers, json, signal) {
 }
 
 /**
- * Returns the error of a response without success. It has an outcome only if it is from the gateway.
+ * Returns the error of a response without success. It has an outcome only if it is a verdict on the request: that of the gateway,
+ * or that of a proxy on its size.
  * @param {Response} response
  * @returns {Promise<Failure>}
  */
 export async function failureOf(response) {
   const body = await response.json().catch(() => undefined);
   if (isFailure(body)) return withStatus(body, response.headers);
+  if (response.status === CONTENT_TOO_LARGE) {
+    const message = "the request is too large for a proxy: send less, or raise the proxy's limit, such as client_max_body_size of nginx";
+    return { code: "resource_exhausted", message, outcome: "NOT_EXECUTED", details: [{ ...SIZE_DETAIL }] };
+  }
   return { code: CODE_OF_STATUS[response.status] ?? "unknown", message: `the gateway or a proxy has answered with the status ${response.status}` };
 }
 
@@ -116,7 +123,7 @@ function byteReader(body, onBytes) {
 }
 
 /**
- * Returns if an ordinary request with the page's headers reaches a gateway that is not closing, and throws otherwise. It asks for a
+ * Returns if an ordinary request with the page's headers reaches a gateway that still serves HTTP, and throws otherwise. It asks for a
  * watch without a method, which each gateway refuses without calling the authorizer or an actor.
  * @param {Settings} settings
  * @param {string} gateway
@@ -127,4 +134,17 @@ export async function probe(settings, gateway, signal) {
   const response = await openStream(gateway + WATCH_PATH, headers, '{"watches":[{}]}', signal);
   const failure = await readStream(response, () => {});
   if (failure?.code === "unavailable") throw failure;
+}
+
+/**
+ * Returns the gateway's own error if it refuses sockets because it stops or is full. Browsers hide the response
+ * to a handshake, but a plain request gets the same refusal. Like a handshake, it has none of the page's headers.
+ * @param {string} gateway
+ * @param {AbortSignal} signal
+ * @returns {Promise<Failure | undefined>}
+ */
+export async function askWhyNoSocket(gateway, signal) {
+  const failure = await fetch(gateway + SOCKET_PATH, { cache: "no-store", signal }).then(failureOf, () => undefined);
+  const isPassing = failure?.code === "unavailable" || failure?.code === "resource_exhausted";
+  return isPassing && failure.outcome ? { code: failure.code, message: failure.message } : undefined;
 }

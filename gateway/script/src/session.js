@@ -40,15 +40,15 @@ export class Session {
   /** @type {Map<number, Operation>} */
   #sent = new Map();
   #lastId = 0;
-  /** When the outage began. */
-  #offlineAt = Infinity;
+  /** @type {{ since: number, reason: Failure } | undefined} */
+  #outage;
   #isClosed = false;
 
   /** @param {Settings} settings */
   constructor(settings) {
     this.#settings = settings;
     this.#connection = new Connection(settings, {
-      needsLink: () => this.#queued.size > 0 || this.#offlineAt < Infinity,
+      needsLink: () => this.#queued.size > 0 || this.#outage !== undefined,
       linkReady: () => this.#flush(),
       linkEnded: (link, remains, reason) => this.#linkEnded(link, remains, reason),
       frame: (frame) => this.#receive(frame),
@@ -146,11 +146,13 @@ export class Session {
     if (op instanceof Call && op.isSend && !link.answersSends) {
       this.#move(op);
     } else {
-      const timer = deadline ? setTimeout(() => this.#giveUp(op), timeLeft(deadline) + LATE_MS) : undefined;
+      const timer = deadline ? setTimeout(() => this.#giveUp(op, link.hasSent(id)), timeLeft(deadline) + LATE_MS) : undefined;
       this.#move(op, { is: "sent", id, link, at: Date.now(), timer });
     }
     link.send(op.opening(id));
-    if (op instanceof Subscription) op.opened();
+    if (op instanceof Call) return;
+    if (this.#outage && !op.hasBegun) op.delay(this.#outage.reason); // the outage ends after the waiting operations are sent
+    op.opened();
   }
 
   /** @param {Operation} op */
@@ -160,10 +162,14 @@ export class Session {
     if (place?.is === "sent") place.link.cancel(place.id);
   }
 
-  /** @param {Operation} op */
-  #giveUp(op) {
+  /**
+   * @param {Operation} op
+   * @param {boolean} isSent
+   */
+  #giveUp(op, isSent) {
     this.#stop(op);
-    op.end({ code: "deadline_exceeded", message: "the gateway has not answered by the deadline", outcome: "MAYBE_EXECUTED" });
+    if (isSent) op.end({ code: "deadline_exceeded", message: "the gateway has not answered by the deadline", outcome: "MAYBE_EXECUTED" });
+    else this.#refuse(op, "deadline_exceeded", "the deadline passed before the call was sent");
   }
 
   /**
@@ -277,19 +283,20 @@ export class Session {
   }
 
   #online() {
-    this.#offlineAt = Infinity;
+    this.#outage = undefined;
     if (!this.#isClosed) this.#settings.onStatus("online");
   }
 
   /** @param {Failure} reason */
   #offline(reason) {
-    this.#offlineAt = Math.min(this.#offlineAt, Date.now());
+    const since = this.#outage?.since ?? Date.now();
+    this.#outage = { since, reason };
     if (!this.#isClosed) this.#settings.onStatus("offline", reason);
 
     if (isRefusal(reason)) {
       for (const call of this.#queuedCalls()) this.#refuse(call, reason.code, reason.message);
     }
-    if (isRefusal(reason) || Date.now() - this.#offlineAt >= HIDDEN_MS) {
+    if (isRefusal(reason) || Date.now() - since >= HIDDEN_MS) {
       for (const op of this.#subscriptions()) {
         if (this.#places.has(op)) op.warn(reason);
       }

@@ -4,7 +4,7 @@
 import { asFailure, forPage, unavailable } from "./failure.js";
 import { HEALTHY_MS, SILENCE_MS, timeLeft } from "./link.js";
 import { askForHeaders, guard } from "./page.js";
-import { RENEW_QUERY } from "./protocol.js";
+import { RENEW_QUERY, SOCKET_PATH } from "./protocol.js";
 
 /** A socket asks for the headers again after this time, so that it has a new token before the old one expires. */
 export const RENEW_MS = 10_000;
@@ -79,6 +79,10 @@ export class SocketLink {
     this.#write(`${head.slice(0, -1)},"request":${json}}`);
   }
 
+  hasSent() {
+    return true;
+  }
+
   /** @param {number} id */
   cancel(id) {
     this.#write(JSON.stringify({ type: "cancel", id }));
@@ -119,7 +123,7 @@ export class SocketLink {
     this.#headers = await this.#headersFrame(SILENCE_MS);
     if (this.#life.signal.aborted) return;
 
-    const url = new URL(`${gateway}/cajun/socket${RENEW_QUERY}`, globalThis.location?.href);
+    const url = new URL(gateway + SOCKET_PATH + RENEW_QUERY, globalThis.location?.href);
     const socket = new WebSocket(url.href.replace(/^http/, "ws"));
     this.#socket = socket;
     this.#expectFrame(patienceMs, "the gateway has not answered on the WebSocket");

@@ -28,7 +28,8 @@ export const STATES = {
 
   // A socket waits for the gateway's first frame.
   opening: { holds: ["socket"], on: { ready: "socket", socketFailed: "probing", ...LEAVE } },
-  // An ordinary request finds out whether only the socket has failed. The gateway may just have come back, so that has to happen twice.
+  // Ordinary requests find out whether something blocks only sockets. The gateway may just have come back, so that has to happen twice.
+  // A gateway that itself refuses sockets for now counts as unreachable.
   probing: { holds: [], on: { reachable: "opening", blocked: "http", unreachable: "waiting", timeout: "waiting", ...LEAVE } },
   socket: { holds: ["socket"], uses: "socket", on: { closing: "closing", socketFailed: "probing", socketLost: "waiting", ...LEAVE } },
   // A planned close. New calls wait for the next link, so that they overtake none.

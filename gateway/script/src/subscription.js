@@ -26,7 +26,7 @@ export class Subscription {
   /** The callback has been told of a failure that lasts. */
   #isWarned = false;
   /**
-   * Why a stream had to be opened again.
+   * Why a stream may have missed events.
    * @type {Failure | undefined}
    */
   #interruption;
@@ -89,7 +89,8 @@ export class Subscription {
   }
 
   /**
-   * Takes the last frame of an opening, and returns what has to follow. Only the gateway's own answer can end a subscription.
+   * Takes the last frame of an opening, and returns what has to follow. Only the gateway's own answer, or a request that is
+   * too large, can end a subscription.
    * @param {Frame} frame
    * @returns {"end" | "renew" | "pause"}
    */
@@ -103,6 +104,7 @@ export class Subscription {
 
     this.#wasOpen = this.#type === "stream" && error.outcome !== "NOT_EXECUTED";
     if (this.#wasOpen) this.interrupt(error);
+    else this.delay(error);
     return this.renewal === "connection" ? "end" : "renew";
   }
 
@@ -112,6 +114,14 @@ export class Subscription {
    */
   interrupt(reason) {
     this.renewal = "nothing";
+    this.delay(reason);
+  }
+
+  /**
+   * Notes why the next opening is late, even if it is the first one.
+   * @param {Failure} reason
+   */
+  delay(reason) {
     if (this.#type === "stream") this.#interruption = reason;
   }
 

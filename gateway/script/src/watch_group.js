@@ -7,7 +7,6 @@ import { askForHeaders } from "./page.js";
 import { WATCH_PATH, openStream, readStream } from "./protocol.js";
 import { Seat } from "./seat.js";
 
-const WATCHES_PER_GROUP = 256;
 /** Watches that begin together open their request once. */
 const GATHER_MS = 10;
 /** The pauses after a poll without and with a new result. */
@@ -18,7 +17,7 @@ const BUSY_POLL_MS = 100;
  * @typedef {object} GroupEvents
  * @property {() => void} answered
  * @property {(frame: Frame) => void} frame
- * @property {(failure: Failure) => void} failed the receiver closes or rejects the group
+ * @property {(failure: Failure) => void} failed the receiver closes or rejects the group, or takes its largest watch
  * @property {() => void} closed
  */
 
@@ -34,9 +33,15 @@ const BUSY_POLL_MS = 100;
 export class WatchGroup {
   #settings;
   #gateway;
+  #capacity;
   #events;
   /** @type {Map<number, Opening>} */
   #watches = new Map();
+  /**
+   * The watches of the last request. Some may have been removed since.
+   * @type {Opening[]}
+   */
+  #sent = [];
   #seat = new Seat(() => this.#followSeat());
 
   /** @type {AbortController | undefined} */
@@ -56,16 +61,30 @@ export class WatchGroup {
   /**
    * @param {Settings} settings
    * @param {string} gateway
+   * @param {number} capacity
    * @param {GroupEvents} events
    */
-  constructor(settings, gateway, events) {
+  constructor(settings, gateway, capacity, events) {
     this.#settings = settings;
     this.#gateway = gateway;
+    this.#capacity = capacity;
     this.#events = events;
   }
 
   hasRoom() {
-    return this.#watches.size < WATCHES_PER_GROUP;
+    return this.#watches.size < this.#capacity;
+  }
+
+  get sentCount() {
+    return this.#sent.length;
+  }
+
+  /** Removes the largest watch of the last request, and opens the request again. It returns the watch unless that has been stopped. */
+  takeLargest() {
+    const size = (/** @type {Opening} */ { method, key, json }) => method.length + key.length + json.length;
+    const [largest] = this.#sent.toSorted((a, b) => size(b) - size(a));
+    this.#openAfter(GATHER_MS);
+    return this.#drop(largest.id) ? largest : undefined;
   }
 
   /** @param {Opening} opening */
@@ -160,6 +179,7 @@ export class WatchGroup {
     // The gateway begins the watches in this order. A poll needs all results to know when it is complete.
     const watches = [...this.#watches.values()].sort((a, b) => Number(Boolean(a.tag)) - Number(Boolean(b.tag)));
     const asked = watches.map(({ method, key, json, tag, resend }) => ({ method, key, json, tag, resend: resend || this.#isPoll }));
+    this.#sent = watches;
     this.#isChanged = false;
     this.#expectBytes(signal);
     const response = await openStream(this.#gateway + WATCH_PATH, headers, JSON.stringify({ watches: asked }), signal);

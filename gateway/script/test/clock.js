@@ -62,3 +62,11 @@ export function replace(t, object, name, value) {
     object[name] = old;
   });
 }
+
+/**
+ * @template T
+ * @param {T[]} choices
+ */
+export function pick(choices) {
+  return choices[Math.floor(Math.random() * choices.length)];
+}

@@ -6,6 +6,8 @@
 /** @typedef {{ type: string, answer: Answer, credentials: Credentials, position: number, work: Promise<void> }} Reader */
 
 const EXPIRED = { code: "unauthenticated", message: "the token has expired" };
+export const TOO_LARGE = { code: "resource_exhausted", outcome: "NOT_EXECUTED", details: [{ type: "cajun.v1.ExceededLimit", value: "CAQ" }] };
+export const MAX_BYTES = 1000;
 
 export class Gateway {
   /** It ignores the parameter renew. */
@@ -17,6 +19,10 @@ export class Gateway {
   /** @type {Record<string, any> | undefined} the answer to each opening of a stream */
   refusal;
   openings = 0;
+  /** @type {{ code: string, status: number } | undefined} the answer to each handshake, while the gateway still serves HTTP */
+  socketRefusal;
+  /** How long the method Recent takes to read the log, and then to reply. */
+  recentMs = () => 0;
 
   /**
    * Serves a frame, and returns the function that cancels it.
@@ -24,11 +30,22 @@ export class Gateway {
    * @param {Credentials} credentials
    * @param {Answer} answer
    */
-  serve({ type, request, tag, resend }, credentials, answer) {
+  serve({ type, method, request, tag, resend }, credentials, answer) {
     if (type === "stream") this.openings++;
     const refusal = isExpired(credentials) ? { ...EXPIRED, outcome: "NOT_EXECUTED" } : type === "stream" && this.refusal;
     if (refusal) {
       answer({ error: refusal, last: true, ...(type === "watch" && { tag: "refused" }) });
+      return () => {};
+    }
+    if (JSON.stringify(request ?? {}).length > MAX_BYTES) {
+      answer({ error: TOO_LARGE, last: true });
+      return () => {};
+    }
+    if (method?.endsWith("/Recent")) {
+      setTimeout(() => {
+        const lines = this.log.map((_, i) => ({ number: String(i + 1) }));
+        setTimeout(() => answer({ reply: lines.length > 0 ? { lines } : {}, last: true }), this.recentMs());
+      }, this.recentMs());
       return () => {};
     }
     if (type === "call") {

@@ -1,6 +1,7 @@
 // Replaces WebSocket and fetch by a network with a faulty proxy in front of a Gateway.
 import assert from "node:assert/strict";
 import { replace } from "./clock.js";
+import { MAX_BYTES, TOO_LARGE } from "./gateway.js";
 
 /** @import { TestContext } from "node:test" */
 /** @import { Gateway } from "./gateway.js" */
@@ -9,6 +10,7 @@ import { replace } from "./clock.js";
 export const SOCKET_FAULTS = ["no upgrade", "no frames", "silent", "brief"];
 /** With these, nothing reaches the gateway. */
 export const OUTAGES = ["down", "401", "404", "502", "html"];
+export const PROXY_MAX_BYTES = 2 * MAX_BYTES;
 const LATENCY_MS = 5;
 
 export class Network {
@@ -18,6 +20,8 @@ export class Network {
   /** @type {Set<() => void>} each function breaks an open response */
   responses = new Set();
   handshakes = 0;
+  /** How much later than a reply an event of a stream can arrive on a socket. */
+  eventMs = () => 0;
   gateway;
 
   /**
@@ -45,14 +49,21 @@ export class Network {
     signal.throwIfAborted();
     if (this.fault === "down") throw new TypeError("fetch failed");
     if (OUTAGES.includes(this.fault)) return new Response("<html>", { status: Number(this.fault) || 200 });
+    if (url.endsWith("/cajun/socket")) return this.#getSocket(signal);
+    if (body.length > PROXY_MAX_BYTES) return new Response("<html>", { status: 413 });
 
     const credentials = { token: () => Number(headers.get("Authorization") ?? Infinity) };
-    if (typeof body === "string") return this.#call(JSON.parse(body), credentials);
+    if (typeof body === "string") return this.#call(url, JSON.parse(body), credentials);
 
     const request = JSON.parse(new TextDecoder().decode(body.subarray(5)));
     /** @type {(() => void)[]} */
     const cancels = [];
     const { response, write, end } = this.#stream(signal, () => cancels.forEach((cancel) => cancel()));
+    if (body.length > MAX_BYTES) {
+      const { outcome, ...error } = TOO_LARGE;
+      end({ error, metadata: { "Cajun-Outcome": [outcome] } });
+      return response;
+    }
     if (!url.includes("WatchService")) {
       cancels.push(this.gateway.serve({ type: "stream" }, credentials, ({ reply, error }) => {
         if (reply) write(reply);
@@ -77,16 +88,28 @@ export class Network {
   }
 
   /**
+   * @param {AbortSignal} signal
+   * @returns {Promise<Response>}
+   */
+  async #getSocket(signal) {
+    if (this.fault === "silent") await new Promise((_, reject) => signal.addEventListener("abort", reject));
+    if (this.fault === "no frames") return new Response("<html>", { status: 503 });
+    const { code, status } = this.gateway.socketRefusal ?? { code: "invalid_argument", status: 426 };
+    return Response.json({ code }, { status, headers: { "Cajun-Outcome": "NOT_EXECUTED" } });
+  }
+
+  /**
+   * @param {string} method
    * @param {Record<string, any>} request
    * @param {import("./gateway.js").Credentials} credentials
    * @returns {Promise<Response>}
    */
-  #call(request, credentials) {
-    if (request.isLarge) return Promise.resolve(new Response("<html>", { status: 413 }));
+  #call(method, request, credentials) {
+    if (request.isSlow) return Promise.resolve(new Response("<html>", { status: 504 }));
     return new Promise((resolve, reject) => {
       const breakOff = () => reject(new TypeError("fetch failed"));
       this.responses.add(breakOff);
-      this.gateway.serve({ type: "call", request }, credentials, ({ reply, error }) => {
+      this.gateway.serve({ type: "call", method, request }, credentials, ({ reply, error }) => {
         this.responses.delete(breakOff);
         resolve(Response.json(reply ?? error, error && { status: 401, headers: { "Cajun-Outcome": error.outcome } }));
       });
@@ -149,6 +172,8 @@ class FakeSocket {
   #lastId = 0;
   #isClosing = false;
   #calls = 0;
+  /** When the last frame of a stream arrives. */
+  #eventAt = 0;
   /** @type {Map<number, () => void>} */
   #subscriptions = new Map();
   /** @type {Set<() => void>} the streams that wait for headers */
@@ -166,7 +191,7 @@ class FakeSocket {
     network.handshakes++;
     network.sockets.add(this);
 
-    const isRejected = OUTAGES.includes(this.#fault) || this.#fault === "no upgrade";
+    const isRejected = OUTAGES.includes(this.#fault) || this.#fault === "no upgrade" || network.gateway.socketRefusal;
     this.#later(() => (isRejected ? this.onerror?.() : this.onopen?.()));
     if (this.#fault === "no frames" || this.#fault === "brief") setTimeout(() => this.end(1006), 200);
   }
@@ -218,6 +243,12 @@ class FakeSocket {
     this.#later(() => this.onmessage?.({ data: JSON.stringify(frame) }));
   }
 
+  /** @param {object} frame */
+  #writeEvent(frame) {
+    this.#eventAt = Math.max(this.#eventAt, Date.now() + this.#network.eventMs());
+    setTimeout(() => this.#write(frame), this.#eventAt - Date.now());
+  }
+
   /** @param {Record<string, any>} frame */
   #handle(frame) {
     const { type, id, method, key } = frame;
@@ -232,7 +263,8 @@ class FakeSocket {
     const cancel = this.#network.gateway.serve(frame, credentials, (answer) => {
       if (type === "call") this.#calls--;
       if (answer.last) this.#subscriptions.delete(id);
-      if (id || answer.error) this.#write({ ...(id ? { id } : { method, key }), ...answer });
+      if (type === "stream") this.#writeEvent({ id, ...answer });
+      else if (id || answer.error) this.#write({ ...(id ? { id } : { method, key }), ...answer });
     });
     if (type !== "call") this.#subscriptions.set(id, cancel);
   }

@@ -1,20 +1,13 @@
 // Mixes the actions of a page with faults, and checks the script's promises. CAJUN_SEED and CAJUN_ROUNDS work as for the tests in Go.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { pick } from "./clock.js";
 import { OUTAGES, SOCKET_FAULTS } from "./network.js";
 import { World } from "./world.js";
 
 const FIRST_SEED = Number(process.env.CAJUN_SEED ?? 1);
 const SEEDS = 30 * Number(process.env.CAJUN_ROUNDS ?? 1);
 const STEPS = 120;
-
-/**
- * @template T
- * @param {T[]} choices
- */
-function pick(choices) {
-  return choices[Math.floor(Math.random() * choices.length)];
-}
 
 class Run {
   /** @type {ReturnType<World["stream"]>[]} */
@@ -51,6 +44,7 @@ class Run {
     const withSocket = [
       call, call, call,
       () => this.#send(),
+      () => { w.gateway.socketRefusal = pick([undefined, undefined, { code: "unavailable", status: 503 }]); },
       () => this.streams.push(w.stream()),
       () => w.network.sockets.forEach((socket) => socket.retire()),
       () => w.gateway.endStreams(pick([{ code: "unavailable", outcome: "MAYBE_EXECUTED" }, { code: "resource_exhausted", outcome: "ANSWERED" }])),
@@ -74,6 +68,7 @@ class Run {
   async heal() {
     const w = this.world;
     w.network.fault = "";
+    w.gateway.socketRefusal = undefined;
     w.hasTokens = true;
     w.tokenMs = 1e9;
     w.window.dispatchEvent(new Event("pageshow"));

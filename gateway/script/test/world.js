@@ -13,6 +13,11 @@ export class World {
   /** How long a new token lasts, and whether the page can get one. */
   tokenMs = 25_000;
   hasTokens = true;
+  /** The function for the headers never returns. */
+  hangs = false;
+  /** How often that function was called, and how often the script has warned in the console. */
+  asked = 0;
+  warnings = 0;
   /** @type {string[]} */
   statuses = [];
   /** @type {unknown[]} what callbacks have thrown */
@@ -24,11 +29,13 @@ export class World {
     this.network = new Network(t, this.gateway);
     replace(t, globalThis, "addEventListener", this.window.addEventListener.bind(this.window));
     replace(t, globalThis, "reportError", (/** @type {unknown} */ error) => this.thrown.push(error));
-    replace(t, console, "warn", () => {});
+    replace(t, console, "warn", () => this.warnings++);
 
     this.live = /** @type {LiveSocket} */ (connect("http://gateway.test", {
       socket,
       headers: async () => {
+        this.asked++;
+        if (this.hangs) await new Promise(() => {});
         if (!this.hasTokens) throw new Error("the token service does not answer");
         return { Authorization: String(Date.now() + this.tokenMs) };
       },
@@ -38,24 +45,24 @@ export class World {
   }
 
   /** Opens a stream. The list gets the numbers of its events, "missed", and the codes of other errors, with "!" if they are the last. */
-  stream() {
+  stream(request = {}) {
     /** @type {(number | string)[]} */
     const got = [];
-    const stop = this.live.stream("log.Log/Follow", "a", {}, (event, error) => got.push(error ? describe(error) : event.number));
+    const stop = this.live.stream("log.Log/Follow", "a", request, (event, error) => got.push(error ? describe(error) : event.number));
     return { got, stop };
   }
 
   /** Opens a watch. The list gets its pages, and its errors as for a stream. */
-  watch() {
+  watch(request = {}) {
     /** @type {({ from: number, to: number } | string)[]} */
     const got = [];
-    const stop = this.live.watch("log.Log/Read", "a", {}, (page, error) => got.push(error ? describe(error) : page));
+    const stop = this.live.watch("log.Log/Read", "a", request, (page, error) => got.push(error ? describe(error) : page));
     return { got, stop };
   }
 
   /**
    * Makes a call. The outcome is "" until it ends, and "OK" after a reply.
-   * @param {{ n?: unknown, ms?: number, isLarge?: boolean }} request
+   * @param {{ n?: unknown, ms?: number, isSlow?: boolean }} request
    * @param {number} [timeoutMs]
    */
   call(request, timeoutMs) {

@@ -137,8 +137,8 @@ const tests = {
   async "an expired token is renewed on the same socket"() {
     const tokens = ["expired", "ann"], live = connect(base, { socket: true, headers: async () => ({ Authorization: tokens.shift() ?? "ann" }) });
     const sums = follow(live.stream, DESK + "Watch", "token");
-    await until(() => sums.length > 0);
-    assert(sums[0].desk === "token" && sockets.length === 1);
+    await until(() => sums.length > 1);
+    assert(sums[0].missed && sums[1].desk === "token" && sockets.length === 1);
     live.close();
 
     const never = connect(base, { socket: true, headers: { Authorization: "expired" } }), counts = follow(never.watch, BOARD + "Count", "token");
