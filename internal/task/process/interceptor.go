@@ -40,6 +40,10 @@ func (s *Step) intercept(ctx context.Context, f func(context.Context) ([]byte, e
 	switch {
 	case IsMistake(run.failed): // a retry would only repeat the effect
 		return nil, run.failed
+	case run.failed == errRecovered && rpc.Keeps(err): // a panic leaves half of a Turn's changes
+		return nil, run.failed
+	case err != nil && rpc.Keeps(run.failed): // an interceptor that rewords the error must not undo them
+		return nil, rpc.Keep(err)
 	case err != nil:
 		return nil, err
 	case !run.hasRun:

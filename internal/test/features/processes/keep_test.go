@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
+	"sync/atomic"
 	"testing"
 
 	"connectrpc.com/connect/v2"
@@ -27,6 +29,39 @@ func TestKeepInTurn(t *testing.T) {
 		}
 		if count := stateOf(t, pid).GetFields()["count"].GetNumberValue(); count != 1 {
 			t.Errorf("the count is %v", count)
+		}
+	})
+}
+
+// TestStepInterceptorDecidesNoKeep has an interceptor that rewords errors, and that keeps the changes of a Turn that has panicked.
+func TestStepInterceptorDecidesNoKeep(t *testing.T) {
+	reword := cajun.WithSteps(func(ctx context.Context, _ cajun.Call, next func(context.Context) error) (err error) {
+		defer func() {
+			if recover() != nil {
+				err = cajun.Keep(errors.New("recovered"))
+			}
+		}()
+		if err := next(ctx); err != nil {
+			return fmt.Errorf("reworded: %v", err)
+		}
+		return nil
+	})
+	inBothModes(t, func(t *testing.T, mode cajun.Option) {
+		var attempts atomic.Int32
+		_, pid := startOne(t, func(p *process) error {
+			err := p.Turn("count", func(_ context.Context, o *order) error {
+				err := o.set("count", o.number("count")+1)
+				if attempts.Add(1) == 1 {
+					panic("broken")
+				}
+				return errors.Join(err, cajun.Keep(errors.New("refused")))
+			})
+			return setEnd(p, fmt.Sprint(err))
+		}, cajun.Options(mode, reword))
+		end := await(t, pid, "end").GetStringValue()
+		count := stateOf(t, pid).GetFields()["count"].GetNumberValue()
+		if !strings.Contains(end, "reworded: refused") || count != 1 || attempts.Load() != 2 {
+			t.Errorf("the workflow has got %q after %d attempts, and the count is %v", end, attempts.Load(), count)
 		}
 	})
 }
