@@ -6,6 +6,7 @@ import (
 	"io"
 	"math"
 	"net/http"
+	"runtime"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -22,6 +23,8 @@ const (
 	smallFrame = 1 << 10
 	// certainFrame is the size up to which a frame is read even if the budget is full, so that a socket can always renew its token.
 	certainFrame = 16 << 10
+	// readsPerYield keeps skipped frames from delaying other goroutines. They hold no memory, so any number of sockets can skip at once.
+	readsPerYield = 16
 	// parseCopies is how often parseFrame copies a frame: into a buffer that can be twice as large, and into the result.
 	parseCopies = 3
 )
@@ -109,7 +112,7 @@ func (r *frameReader) next() (received, error) {
 	switch full := input.Refusal(err); {
 	case len(data) > limit:
 		const text = "a frame has more than %d bytes: send less, or raise the gateway's limit"
-		return r.skip(data, from, isComplete, refuse(connect.CodeResourceExhausted, text, limit), closeWith(websocket.StatusMessageTooBig, text, limit))
+		return r.skip(data, from, isComplete, notExecuted(input.TooLarge(text, limit)), closeWith(websocket.StatusMessageTooBig, text, limit))
 	case full != nil:
 		return r.skip(data, from, isComplete, notExecuted(full), closeWith(websocket.StatusTryAgainLater, noMemoryText))
 	case err != nil:
@@ -167,7 +170,10 @@ func (r *frameReader) skip(data []byte, from io.Reader, isComplete bool, refusal
 	var o outline
 	o.add(data)
 	r.frameCharge.Release()
-	for !isComplete && !o.isTooLong() {
+	for reads := 1; !isComplete && !o.isTooLong(); reads++ {
+		if reads%readsPerYield == 0 {
+			runtime.Gosched()
+		}
 		n, err := from.Read(r.buffer[:smallFrame])
 		o.add(r.buffer[:n])
 		isComplete = err == io.EOF

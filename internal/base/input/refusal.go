@@ -14,14 +14,20 @@ import (
 func Refusal(err error) *connect.Error {
 	switch {
 	case errors.Is(err, budget.ErrFull):
-		return exhausted(budget.ErrFull, cajunv1.Limit_LIMIT_MEMORY, "try again later")
+		return exhausted(cajunv1.Limit_LIMIT_MEMORY, "%v, so nothing was executed: try again later", budget.ErrFull).WithCause(budget.ErrFull)
 	case errors.Is(err, budget.ErrTooLarge):
-		return exhausted(budget.ErrTooLarge, cajunv1.Limit_LIMIT_SIZE, "send fewer elements, or raise the node's memory limit")
+		return TooLarge("%v, so nothing was executed: send fewer elements, or raise the node's memory limit", budget.ErrTooLarge).
+			WithCause(budget.ErrTooLarge)
 	}
 	return nil
 }
 
-func exhausted(cause error, limit cajunv1.Limit, advice string) *connect.Error {
+// TooLarge returns the error for a request that no retry can help.
+func TooLarge(format string, args ...any) *connect.Error {
+	return exhausted(cajunv1.Limit_LIMIT_SIZE, format, args...)
+}
+
+func exhausted(limit cajunv1.Limit, format string, args ...any) *connect.Error {
 	detail, _ := connectproto.NewErrorDetail(&cajunv1.ExceededLimit{Limit: limit}) // it has no texts
-	return connect.Errorf(connect.CodeResourceExhausted, "%v, so nothing was executed: %s", cause, advice).WithDetail(detail).WithCause(cause)
+	return connect.Errorf(connect.CodeResourceExhausted, format, args...).WithDetail(detail)
 }

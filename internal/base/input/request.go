@@ -3,6 +3,7 @@ package input
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"io"
 	"math"
 	"math/rand/v2"
@@ -251,6 +252,11 @@ func (q *Request) receive(stream connect.ServerStream, to any) error {
 	err := stream.Receive(to)
 	if refusal := Refusal(err); refusal != nil {
 		return refusal
+	}
+	e, isConnect := errors.AsType[*connect.Error](err)
+	isAboveLimit := isConnect && e.Code() == connect.CodeResourceExhausted && len(e.Details()) == 0 // Connect has no other limit
+	if isAboveLimit {
+		return TooLarge("%s", e.Message())
 	}
 	return err
 }
