@@ -7,6 +7,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/dispatch"
 )
 
@@ -42,7 +43,7 @@ const (
 	ProcessCancelling
 	// ProcessStopped means that the deployed code does not fit the workflow. It goes on after a deployment or a repair.
 	ProcessStopped
-	// ProcessDeadLetter means that the workflow is a [DeadLetter]. It goes on after a resend.
+	// ProcessDeadLetter means that the workflow or its start is a [DeadLetter]. It goes on after a resend.
 	ProcessDeadLetter
 	// ProcessCompleted means that the code has returned no error.
 	ProcessCompleted
@@ -88,7 +89,7 @@ func (h ProcessHandle) Status(ctx context.Context) (ProcessStatus, error) {
 	if ended := s.GetEndedNanos(); ended != 0 {
 		status.Ended = time.Unix(0, ended)
 	}
-	return status, err
+	return status, rpc.ForProgram(err)
 }
 
 // Wait returns nil when the workflow has completed. Otherwise it returns the workflow's error, or an error with the code canceled after a
@@ -96,17 +97,18 @@ func (h ProcessHandle) Status(ctx context.Context) (ProcessStatus, error) {
 // errors have the outcome Answered.
 //
 // Wait survives crashes of the actor's node, and has no timeout. If ctx ends, the workflow goes on. A handler cannot wait, but a [Step] can.
-func (h ProcessHandle) Wait(ctx context.Context) error { return h.process.Wait(ctx) }
+// The method needs the option once if [WithProcessHistory] is 0.
+func (h ProcessHandle) Wait(ctx context.Context) error { return rpc.ForProgram(h.process.Wait(ctx)) }
 
 // Start starts the workflow like an async message, and returns when the start is durable. In a handler, it commits with the turn. A start
 // that the option once drops is no error.
 func (c ProcessCall[Req, Res]) Start(ctx context.Context, req Req) error {
-	return c.process.Start(ctx, req)
+	return rpc.ForProgram(c.process.Start(ctx, req))
 }
 
 // Result is [ProcessHandle.Wait] with the reply. It needs the option once, because only then does the actor keep the latest result.
 func (c ProcessCall[Req, Res]) Result(ctx context.Context) (Res, error) {
 	reply, err := c.process.Result(ctx)
 	typed, _ := reply.(Res)
-	return typed, err
+	return typed, rpc.ForProgram(err)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/archive"
 	"github.com/cajun-go/cajun/internal/task/process"
 )
 
@@ -53,12 +54,13 @@ func (c *call) awaitChange(status *statev1.ProcessStatus) {
 	}
 }
 
-// noteProcessChanges ends the waits of awaitChange if a write ends or stops a process. The next request waits for the commit.
+// noteProcessChanges ends the waits of awaitChange if a write ends or stops a process, or may give up a start. The next request waits for
+// the commit.
 func (a *activation) noteProcessChanges(w *journal.Write) {
 	if a.shard.awaited.size.Load() == 0 {
 		return
 	}
-	endsWait := func(c journal.Change) bool { return c.EndsProcess() || c.StopsProcess() }
+	endsWait := func(c journal.Change) bool { return c.EndsProcess() || c.StopsProcess() || c.GivesUp() }
 	if w.Clears() || slices.ContainsFunc(w.Changes, endsWait) {
 		a.shard.awaited.end(awaitedID{key: a.self.key}, nil)
 	}
@@ -87,9 +89,13 @@ func OwnProcessStatus(ctx context.Context, of rpc.ActorID, method *rpc.Method) (
 		}
 		d := a.durable
 		d.participant.Lock()
-		defer d.participant.Unlock()
-		status = d.tasks().LatestProcess(m.identity(), e.changes)
-		return nil
+		var fail *rpc.Failure
+		status, fail = archive.LatestOnce((*locked)(d), m.identity(), e.changes)
+		d.participant.Unlock()
+		if fail != nil && fail.IsTransient() { // as after any read of rows
+			t.retry(retryTransaction("the dead letters of %s cannot be read now", a.self.Kind()))
+		}
+		return fail
 	})
 	return status, fail
 }

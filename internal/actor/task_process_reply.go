@@ -63,9 +63,8 @@ func (c *call) awaiter() *statev1.Awaiter {
 	return nil
 }
 
-// attach lets a repeated call wait for the process that an earlier one has started, and reports whether there is one. The caller holds
-// d.participant.
-func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
+// openCall returns the call with the key of c whose process has not stored its reply yet, or nil. The caller holds d.participant.
+func (c *call) openCall(d *durable) *statev1.Awaiter {
 	d.participant.AssertLocked()
 
 	r := d.tasks()
@@ -80,7 +79,33 @@ func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
 			}
 		}
 	}
+	return first
+}
 
+// checkKeyIsFree refuses a message or a timer with the key of a call that waits for a process. The key's row does that after its end.
+func (c *call) checkKeyIsFree(d *durable) *rpc.Failure {
+	if c.CallID.Key == "" || c.method.process == nil || !c.method.spec.Replies() {
+		return nil
+	}
+
+	d.participant.Lock()
+	first := c.openCall(d)
+	d.participant.Unlock()
+	if first == nil {
+		return nil
+	}
+	if err := d.settle(); err != nil { // a crash must not take back the start that the refusal names
+		return undoneBy(err)
+	}
+	return anotherRequest(c.CallID, first, "has started a workflow")
+}
+
+// attach lets a repeated call wait for the process that an earlier one has started, and reports whether there is one. The caller holds
+// d.participant.
+func (c *call) attach(d *durable) (found bool, _ *rpc.Failure) {
+	d.participant.AssertLocked()
+
+	first := c.openCall(d)
 	if first == nil {
 		return false, nil
 	}

@@ -96,6 +96,10 @@ func foundReply(found bool) []byte { return storedtask.Reply(&statev1.DeadList{F
 
 // accept makes a write store the message or the timer of a call.
 func (d *durable) accept(c *call, w *journal.Write) *rpc.Failure {
+	if fail := c.checkKeyIsFree(d); fail != nil {
+		return fail
+	}
+
 	m, from, fail := c.ownMessage()
 	if fail == nil {
 		fail = d.acceptLarge(c, m, from)

@@ -79,12 +79,18 @@ func (r *archive) MayHaveArchivedProcesses() bool { return r.mayHaveProcesses &&
 // ReadArchivedProcesses reads one page of the dead letters behind a number. It returns the processes in the archive up to the number last,
 // like ReadArchived. It leaves out corrupt rows, which cannot go on either.
 func (a *Actor) ReadArchivedProcesses(ctx context.Context, after uint64) (found []*statev1.StoredTask, last uint64, _ error) {
+	found, last, err := a.ReadArchivePage(ctx, after)
+	return slices.DeleteFunc(found, func(row *statev1.StoredTask) bool { return !row.GetIsArchived() }), last, err
+}
+
+// ReadArchivePage is ReadArchivedProcesses for all dead letters in the archive.
+func (a *Actor) ReadArchivePage(ctx context.Context, after uint64) (found []*statev1.StoredTask, last uint64, _ error) {
 	page, err := a.ReadRows(ctx, state.RowQuery{Spans: []state.Span{numbersAfter(deadRow, after)}, Limit: archivePage})
 	if err != nil {
 		return nil, after, err
 	}
 	for _, row := range page.Rows {
-		if task, err := decodeNumbered(row); err == nil && task.GetIsArchived() && !isResident(task) {
+		if task, err := decodeNumbered(row); err == nil && !isResident(task) {
 			found = append(found, task)
 		}
 	}

@@ -39,6 +39,9 @@ func (p *processes) KeepsResults() bool {
 // StopsProcess reports whether the change stores a process whose code differs from its log.
 func (c Change) StopsProcess() bool { return c.row.GetRetry().GetDiffers() }
 
+// GivesUp reports whether the change stores a dead letter that is not retried.
+func (c Change) GivesUp() bool { return c.row != nil && c.name[:2] == deadRow && !isRetried(c.row) }
+
 // StoresProcess reports whether the change puts the row of a process.
 func (c Change) StoresProcess() bool {
 	return c.row != nil && c.name[:2] == processRow && !c.PostsNotices()

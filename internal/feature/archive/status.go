@@ -11,11 +11,13 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/feature"
 	"github.com/cajun-go/cajun/internal/task/process"
 )
 
-// This file tells programs the status of a process. With the option once, all of it is in memory. Other processes may be in the archive.
+// This file tells programs the status of a process. With the option once, only a dead start may be in the archive. Without it, so may
+// the process.
 
 // maxSearchedPast and maxSearchedPages bound the ended processes and the pages of dead letters that one request reads, because no turn runs meanwhile.
 const maxSearchedPast, maxSearchedPages = 1000, 4
@@ -30,6 +32,10 @@ func readProcess(a feature.Actor, c feature.Call) (proto.Message, *rpc.Failure) 
 		return nil, rpc.FailedPrecondition("the method %.100q of %s is no workflow on the actor's node: pass a method with the option process",
 			c.Name, r.Kind)
 	}
+	if waits := c.After != 0; waits && !method.IsOnce() && r.Processes.KeepsPast == 0 {
+		return nil, rpc.FailedPrecondition("nobody can wait for %s, because its end leaves no record: give the method the option once, "+
+			"or the nodes a time above 0 in cajun.WithProcessHistory", method.Spec.Path())
+	}
 	if !a.IsStored() { // a crash must not take back the answer
 		if fail := a.Settle(); fail != nil {
 			return nil, fail
@@ -40,7 +46,7 @@ func readProcess(a feature.Actor, c feature.Call) (proto.Message, *rpc.Failure) 
 	var fail *rpc.Failure
 	switch {
 	case c.Sequence == 0 && method.IsOnce():
-		status = r.LatestProcess(c.Name, nil)
+		status, fail = LatestOnce(a, c.Name, nil)
 	case c.Sequence == 0:
 		status, fail = searchLatest(a, c.Name)
 	default:
@@ -82,11 +88,27 @@ func describeNumbered(a feature.Actor, method string, number uint64) (*statev1.P
 	return process.DescribePast(past), nil
 }
 
+// LatestOnce describes the process that has started last, of a method with the option once. A later start that is a dead letter takes its
+// place, unless that would be dropped. pending has the changes of the present turn.
+func LatestOnce(a feature.Actor, method string, pending []journal.Change) (*statev1.ProcessStatus, *rpc.Failure) {
+	r := a.Tasks()
+	status := r.LatestProcess(method, pending)
+	if isAccepted(status) || r.Earlier(method, false) != 0 {
+		return status, nil
+	}
+	return orLaterDead(a, method, status)
+}
+
+// isAccepted reports whether a status is that of a start that has yet to become a process.
+func isAccepted(status *statev1.ProcessStatus) bool {
+	return status.GetState() == statev1.ProcessStatus_STATE_QUEUED && status.GetNumber() == 0
+}
+
 // searchLatest describes the process that has started last, of a method without the option once.
 func searchLatest(a feature.Actor, method string) (*statev1.ProcessStatus, *rpc.Failure) {
 	r := a.Tasks()
 	status := r.LatestProcess(method, nil)
-	if status.GetState() == statev1.ProcessStatus_STATE_QUEUED && status.GetNumber() == 0 {
+	if isAccepted(status) {
 		return status, nil
 	}
 
@@ -97,12 +119,22 @@ func searchLatest(a feature.Actor, method string) (*statev1.ProcessStatus, *rpc.
 	if past != nil {
 		status = process.DescribePast(past)
 	}
+	return orLaterDead(a, method, status)
+}
 
-	dead, err := searchDead(a, method, status.GetNumber())
-	if dead != nil {
-		status = r.Processes.DescribeOpen(r.Key, dead.GetSequence(), dead, a.Journal(), true)
+// orLaterDead returns a status, or that of a later dead letter of its method, which is a process or a start.
+func orLaterDead(a feature.Actor, method string, status *statev1.ProcessStatus) (*statev1.ProcessStatus, *rpc.Failure) {
+	r := a.Tasks()
+	number, dead, fail := searchDead(a, method, status.GetNumber())
+	switch {
+	case fail != nil:
+		return nil, fail
+	case dead == nil:
+		return status, nil
+	case dead.GetStartedNanos() == 0:
+		return process.DescribeDeadStart(dead), nil
 	}
-	return status, unsearched(err)
+	return r.Processes.DescribeOpen(r.Key, number, dead, a.Journal(), true), nil
 }
 
 // searchPast returns the record of the latest ended process of a method between two numbers, or nil.
@@ -133,21 +165,34 @@ func searchPast(a feature.Actor, method string, after, before uint64) (found *st
 	return found, err
 }
 
-// searchDead returns the latest dead process of a method in the archive behind a number, or nil.
-func searchDead(a feature.Actor, method string, after uint64) (found *statev1.StoredTask, err error) {
+// searchDead returns the latest dead letter of a method of the actor itself behind a number, or nil.
+func searchDead(a feature.Actor, method string, after uint64) (latest uint64, found *statev1.StoredTask, _ *rpc.Failure) {
 	r := a.Tasks()
 	j := a.Journal()
-	if !j.MayHaveArchivedProcesses() {
-		return nil, nil
+	latest = after
+	consider := func(number uint64, row *statev1.StoredTask) {
+		isOwn := row.GetInbox() || row.GetStartedNanos() != 0
+		if number > latest && isOwn && r.IsSameMethod(row.GetMessage().GetMethod(), method) {
+			latest, found = number, row
+		}
+	}
+	for number, row := range j.DeadLetters {
+		consider(number, row)
+	}
+	if j.Counts().Archived == 0 {
+		return latest, found, nil
 	}
 
-	err = a.Read(func(ctx context.Context) error {
+	if !a.IsStored() { // the read has to see all writes
+		if fail := a.Settle(); fail != nil {
+			return 0, nil, fail
+		}
+	}
+	err := a.Read(func(ctx context.Context) error {
 		for range maxSearchedPages {
-			rows, last, err := j.ReadArchivedProcesses(ctx, after)
+			rows, last, err := j.ReadArchivePage(ctx, after)
 			for _, row := range rows {
-				if r.IsSameMethod(row.GetMessage().GetMethod(), method) {
-					found = row
-				}
+				consider(row.GetSequence(), row)
 			}
 			if err != nil || last == math.MaxUint64 {
 				return err
@@ -156,7 +201,7 @@ func searchDead(a feature.Actor, method string, after uint64) (found *statev1.St
 		}
 		return errSearchTooLong
 	})
-	return found, err
+	return latest, found, unsearched(err)
 }
 
 // unsearched returns the failure of a request after a search, or nil.
@@ -166,7 +211,7 @@ func unsearched(err error) *rpc.Failure {
 		return nil
 	case errors.Is(err, errSearchTooLong):
 		return rpc.Refuse(connect.CodeResourceExhausted, "the status is unknown, because the actor has too many other ended workflows "+
-			"and dead letters to search: give the method the option once")
+			"and dead letters to search: resend or discard the dead letters, and give the method the option once")
 	}
 	return rpc.Unavailable("the ended workflows cannot be read now: %v", err).WithCause(err)
 }

@@ -61,6 +61,12 @@ func (s *Processes) DescribeOpen(key string, number uint64, row *statev1.StoredT
 	return status
 }
 
+// DescribeDeadStart describes the dead letter of a start that has never become a process.
+func DescribeDeadStart(row *statev1.StoredTask) *statev1.ProcessStatus {
+	return &statev1.ProcessStatus{State: statev1.ProcessStatus_STATE_DEAD, Attempts: row.GetRetry().GetAttempts(),
+		Reason: "its start has failed: " + row.GetRetry().GetReason()}
+}
+
 // presentStep returns the name of the open step that has failed most often, or else of the one that has begun last. It is "" without any.
 func (s *Processes) presentStep(key string, number uint64, row *statev1.StoredTask, j *journal.Actor) (present string) {
 	steps := make(map[string]*statev1.Step)

@@ -153,9 +153,7 @@ func TestDeadLetterIsOpen(t *testing.T) {
 		s.wantCharges(time.Second, "broken")
 		s.wantState(s.fulfilment(), cajun.ProcessDeadLetter)
 
-		s.mu.Lock()
-		s.isMended = true
-		s.mu.Unlock()
+		s.mend()
 		s.change(adminv1.ProcessChange_PROCESS_CHANGE_RETRY)
 		s.must(s.fulfilment().Wait(s.ctx()))
 		s.wantCharges(0, "broken")

@@ -102,6 +102,9 @@ func (s *shop) run(p *process, req *text) (*text, error) {
 		defer s.mu.Unlock()
 		switch req.GetValue() {
 		case "busy":
+			if s.isMended {
+				break
+			}
 			return cajun.RetryIn(errors.New("the bank is busy"), 2*time.Second) // a backoff could be 0
 		case "declined":
 			return cajun.Final(connect.NewError(connect.CodePermissionDenied, "the card is declined"))
@@ -209,6 +212,22 @@ func (s *shop) crash() {
 	owner := s.Owner(s.order())
 	s.Kill(owner)
 	s.Restart(owner)
+}
+
+// mend ends the failures of the requests "busy" and "broken".
+func (s *shop) mend() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.isMended = true
+}
+
+// resend resends all dead letters.
+func (s *shop) resend() {
+	s.t.Helper()
+	for letter, err := range s.Client().DeadLetters(s.ctx(), s.kind.Name) {
+		s.must(err)
+		s.must(s.Client().Resend(s.ctx(), letter))
+	}
 }
 
 // change lets an operator change the open workflow of the order.
