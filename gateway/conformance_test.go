@@ -165,7 +165,14 @@ func TestInvalidRequests(t *testing.T) {
 			if a.StatusCode == 415 && c.method == "POST" && !strings.Contains(a.Message, "application/connect+json or application/connect+proto") && !strings.Contains(a.Message, "application/json or application/proto") {
 				t.Errorf("%s: the response does not list the accepted content types: %s", what, a.body)
 			}
-			if a.Header.Get(gateway.OutcomeHeader) != "NOT_EXECUTED" || (c.method != "HEAD" && (len(a.Details) != 1 || a.outcome() != "OUTCOME_NOT_EXECUTED")) {
+			details := 1
+			if c.status == http.StatusTooManyRequests {
+				details++
+				if !strings.Contains(string(a.body), "LIMIT_SIZE") {
+					t.Errorf("%s: the response does not name the limit: %s", what, a.body)
+				}
+			}
+			if a.Header.Get(gateway.OutcomeHeader) != "NOT_EXECUTED" || (c.method != "HEAD" && (len(a.Details) != details || a.outcome() != "OUTCOME_NOT_EXECUTED")) {
 				t.Errorf("%s: the response has not one outcome: %v %s", what, a.Header, a.body)
 			}
 			if (a.StatusCode == 405 && a.Header.Get("Allow") == "") || (a.StatusCode == 415 && c.method == "POST" && a.Header.Get("Accept-Post") == "") {

@@ -9,7 +9,6 @@ import (
 
 	"github.com/cajun-go/cajun/internal/base/budget"
 	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 )
 
 // readBody returns the body of a request, after it has charged what the SDK and the tools decode of it. Otherwise it writes the refusal.
@@ -34,7 +33,7 @@ func (s *server) readBody(w http.ResponseWriter, r *http.Request) (body []byte, 
 	case !isWhole:
 		http.Error(w, fmt.Sprintf("the request has more than %d bytes, or has not arrived whole", s.MaxMessage()), http.StatusRequestEntityTooLarge)
 	case err != nil:
-		http.Error(w, rpc.ClientText("nothing was done, because the request is invalid: "+err.Error()), http.StatusBadRequest)
+		http.Error(w, fmt.Sprintf("nothing was done, because the request is invalid: %.2000v", err), http.StatusBadRequest)
 	default:
 		return body, true
 	}

@@ -13,7 +13,6 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -44,7 +43,7 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 		return failed("Nothing has changed: %s.", refusal.Message()), nil
 	}
 	if err != nil {
-		return failed("Nothing has changed, because the arguments are invalid: %v", err), nil
+		return failed("Nothing has changed, because the arguments are invalid: %.2000v", err), nil
 	}
 	c := &toolCall{tool: t, arguments: a, exchange: e.exchange}
 	c.asksUser = !t.asksOperators && canAsk(r) && (e.hasSession || r.ProtocolVersion() >= sessionless)
@@ -93,7 +92,7 @@ func canAsk(r *sdk.CallToolRequest) bool {
 }
 
 func failed(format string, args ...any) *sdk.CallToolResult {
-	return &sdk.CallToolResult{IsError: true, Content: []sdk.Content{&sdk.TextContent{Text: rpc.ClientText(fmt.Sprintf(format, args...))}}}
+	return &sdk.CallToolResult{IsError: true, Content: []sdk.Content{&sdk.TextContent{Text: fmt.Sprintf(format, args...)}}}
 }
 
 // try makes a call that can change something, or finds somebody who approves it.

@@ -9,7 +9,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strings"
@@ -257,10 +256,10 @@ func runFlood(name string, n node) {
 	f := all[slices.IndexFunc(all, func(f flood) bool { return f.name == name })]
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
-	for range f.clients {
+	for i := range f.clients {
 		running.Go(func() {
 			for ctx.Err() == nil {
-				pause(ctx, time.Duration(f.clients)*500*time.Microsecond) // the clients share the processors and the ports
+				pause(ctx, time.Duration(i)*500*time.Microsecond) // the clients share the processors and the ports
 				round, end := context.WithCancel(ctx)
 				f.round(round, n)
 				end()
@@ -273,9 +272,9 @@ func runFlood(name string, n node) {
 	running.Wait()
 }
 
-func pause(ctx context.Context, most time.Duration) {
+func pause(ctx context.Context, d time.Duration) {
 	select {
-	case <-time.After(rand.N(most)):
+	case <-time.After(d):
 	case <-ctx.Done():
 	}
 }
@@ -291,7 +290,7 @@ func keepAsking(ctx context.Context, t *testing.T, name string, ask func(context
 		}
 		cancel()
 		times = append(times, time.Since(began))
-		pause(ctx, 100*time.Millisecond)
+		pause(ctx, 50*time.Millisecond)
 	}
 
 	slices.Sort(times)

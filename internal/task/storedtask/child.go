@@ -29,6 +29,7 @@ const maxCancelled = 12
 func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *rpc.Failure {
 	var n process.Notices
 	var marked []uint64
+	isFirstPass := q.GetBelow() == 0
 	q = proto.CloneOf(q)
 	q.Kind = ""
 	q.Key = ""
@@ -69,6 +70,10 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 			w.Change(r.Processes.Drop(r.Key, number, row, &n)...)
 		}
 	}
+	if !found && isFirstPass && len(q.GetCallKeys()) > 0 && r.hasKeylessProcess(q) {
+		return rpc.FailedPrecondition("nothing was cancelled, because no call of %.100q with this idempotency key is open, and a workflow "+
+			"from Start keeps no key: leave out the key to cancel all workflows of the method", q.GetMethod())
+	}
 	if hasRest {
 		q.Searched = 0 // the rest may move to the archive meanwhile
 	}
@@ -85,6 +90,19 @@ func (r Rules) Cancel(w *journal.Write, q *statev1.ChildRequest, isLater bool) *
 	w.Change(r.Processes.Post(n)...)
 	w.OnStored(func() { r.Processes.NoteCancelled(r.Key, marked...) })
 	return nil
+}
+
+// hasKeylessProcess reports whether the method of a request has a process or a start that no idempotency key can name.
+func (r Rules) hasKeylessProcess(q *statev1.ChildRequest) bool {
+	all := proto.CloneOf(q)
+	all.CallKeys = nil
+	for _, row := range r.named(all) {
+		isAwaited := row.GetAwaiter() != nil || row.GetMessage().GetFormerAwaiter() != nil || startsChild(row)
+		if !isAwaited {
+			return true
+		}
+	}
+	return false
 }
 
 // SpareLaterStarts limits the request of a message's handler, so that it keeps the order of that message's sender. It spares no message of

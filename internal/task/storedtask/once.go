@@ -14,7 +14,8 @@ import (
 
 // Earlier returns the process because of which a start of a method is dropped, or 0. isCancelled is true if that start is cancelled.
 //
-// A cancelled process cannot do the work of a later start, so ONCE_WHILE_OPEN lets that wait for its end.
+// A cancelled process cannot do the work of a later start, so ONCE_WHILE_OPEN lets that wait for its end. Nothing waits for a dead letter,
+// whose compensations could then take back the work of a later process.
 func (r Rules) Earlier(method string, isCancelled bool) uint64 {
 	m := r.Processes.Method(method)
 	if !m.IsOnce() {
@@ -24,7 +25,8 @@ func (r Rules) Earlier(method string, isCancelled bool) uint64 {
 	isEver := m.Spec.Options.Once == rpc.OnceEver
 	for number, row := range r.open(method) {
 		isLeaving := row.GetMessage().GetCancelledNanos() != 0 || r.willCancel(nil, number, row)
-		if isEver || isCancelled || !isLeaving {
+		isDead := r.Journal.Dead(number) != nil
+		if isEver || isCancelled || isDead || !isLeaving {
 			return number
 		}
 	}
@@ -36,8 +38,7 @@ func (r Rules) Earlier(method string, isCancelled bool) uint64 {
 
 // BlocksStarts reports whether Earlier needs a dead process, so that it has to stay in memory.
 func (r Rules) BlocksStarts(dead *statev1.StoredTask) bool {
-	m := r.Processes.Method(dead.GetMessage().GetMethod())
-	return m.IsOnce() && (m.Spec.Options.Once == rpc.OnceEver || dead.GetMessage().GetCancelledNanos() == 0)
+	return r.Processes.Method(dead.GetMessage().GetMethod()).IsOnce()
 }
 
 // open returns the processes of a method that have not ended, with its dead letters in memory.

@@ -181,3 +181,30 @@ func TestWaitNeedsOnceOrHistory(t *testing.T) {
 		s.wantState(s.fulfilment(), cajun.ProcessRunning)
 	}, cajun.WithProcessHistory(0))
 }
+
+// TestCancelledDeadLetterBlocksStarts checks that no later workflow runs before the compensations of a dead letter.
+func TestCancelledDeadLetterBlocksStarts(t *testing.T) {
+	inShop(t, cajun.OnceWhileOpen, func(s *shop) {
+		run := s.quotation()
+		s.must(run.Start(s.ctx(), say("busy")))
+		s.wantError(run.Wait(s.ctx()), connect.CodeInternal, "dead letter")
+		s.must(cajun.Cancel(s.ctx(), s.order().Quote))
+
+		s.mend()
+		s.must(run.Start(s.ctx(), say("second")))
+		time.Sleep(2 * work)
+		s.wantState(run.ProcessHandle, cajun.ProcessDeadLetter)
+	})
+}
+
+func TestKeyOfStartCancelsNothing(t *testing.T) {
+	inAllShops(t, func(s *shop) {
+		keyed := func() context.Context { return cajun.WithIdempotencyKey(s.ctx(), "key") }
+		s.must(s.quotation().Start(keyed(), say("first")))
+		time.Sleep(time.Second)
+		s.wantError(cajun.Cancel(keyed(), s.order().Quote), connect.CodeFailedPrecondition, "keeps no key")
+
+		s.must(s.quotation().Wait(s.ctx()))
+		s.must(cajun.Cancel(keyed(), s.order().Quote))
+	})
+}
