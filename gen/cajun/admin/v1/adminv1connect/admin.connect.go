@@ -329,7 +329,7 @@ type AdminServiceClient interface {
 	GetStatistics(context.Context, *v1.GetStatisticsRequest) (*v1.GetStatisticsResponse, error)
 	// WatchEvents returns the latest events of the cluster, and then each new one.
 	WatchEvents(context.Context, *v1.WatchEventsRequest) (AdminServiceWatchEventsClientStream, error)
-	// ChangeTimer pauses or resumes a timer, skips its next call, or makes a call now.
+	// ChangeTimer pauses, resumes or removes a timer, skips its next call, or makes a call now.
 	ChangeTimer(context.Context, *v1.ChangeTimerRequest) (*v1.ChangeTimerResponse, error)
 	// ChangeProcess cancels a process, runs it again now after a failure, or skips its wait.
 	ChangeProcess(context.Context, *v1.ChangeProcessRequest) (*v1.ChangeProcessResponse, error)
@@ -416,7 +416,7 @@ type AdminServiceHandler interface {
 	GetStatistics(context.Context, *v1.GetStatisticsRequest) (*v1.GetStatisticsResponse, error)
 	// WatchEvents returns the latest events of the cluster, and then each new one.
 	WatchEvents(context.Context, *v1.WatchEventsRequest, AdminServiceWatchEventsServerStream) error
-	// ChangeTimer pauses or resumes a timer, skips its next call, or makes a call now.
+	// ChangeTimer pauses, resumes or removes a timer, skips its next call, or makes a call now.
 	ChangeTimer(context.Context, *v1.ChangeTimerRequest) (*v1.ChangeTimerResponse, error)
 	// ChangeProcess cancels a process, runs it again now after a failure, or skips its wait.
 	ChangeProcess(context.Context, *v1.ChangeProcessRequest) (*v1.ChangeProcessResponse, error)
