@@ -92,7 +92,7 @@ func OwnProcessStatus(ctx context.Context, of rpc.ActorID, method *rpc.Method) (
 		var fail *rpc.Failure
 		status, fail = archive.LatestOnce((*locked)(d), m.identity(), e.changes)
 		d.participant.Unlock()
-		if fail != nil && fail.IsTransient() { // as after any read of rows
+		if fail != nil && (fail.Retryable || fail.RetryTransaction) { // a failed read, but not too many dead letters
 			t.retry(retryTransaction("the dead letters of %s cannot be read now", a.self.Kind()))
 		}
 		return fail
