@@ -141,7 +141,7 @@ func TestCodecKnowsEveryField(t *testing.T) {
 func TestOutcomeOnTheWire(t *testing.T) {
 	for number, want := range map[uint32]guarantee.Outcome{
 		0: guarantee.MaybeExecuted, 1: guarantee.MaybeExecuted, 2: guarantee.NotExecuted,
-		3: guarantee.NotCommitted, 4: guarantee.Answered, 5: guarantee.MaybeExecuted, 300: guarantee.MaybeExecuted,
+		3: guarantee.NotCommitted, 4: guarantee.Answered, 5: guarantee.Kept, 6: guarantee.MaybeExecuted, 300: guarantee.MaybeExecuted,
 	} {
 		b, err := proto.Marshal(&linkv1.Batch{Responses: []*linkv1.Response{{Id: 1, Code: 2, Outcome: number}}})
 		if err != nil {

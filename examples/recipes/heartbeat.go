@@ -39,7 +39,8 @@ type converter struct {
 var errSilent = errors.New("the conversion has sent no heartbeat in time")
 
 func (c converter) Run(p *cajun.Process[*conversion], _ *emptypb.Empty) error {
-	return p.Step("convert", func(ctx context.Context, _ string) error {
+	return p.Step("convert", func(ctx context.Context, key string) error {
+		_ = key // a further attempt goes on at the checkpoint, and converting a frame twice does no harm
 		ctx, cancel := context.WithCancelCause(ctx)
 		defer cancel(nil)
 		watchdog := time.AfterFunc(c.patience, func() { cancel(errSilent) })
