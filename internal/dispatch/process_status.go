@@ -58,7 +58,7 @@ type processTarget struct {
 	method string
 }
 
-func (p Process) resolve(ctx context.Context) (*Dispatcher, processTarget, error) {
+func resolveProcess(ctx context.Context, p Process) (*Dispatcher, processTarget, error) {
 	if err := p.check(); err != nil {
 		return nil, processTarget{}, err
 	}
@@ -81,7 +81,7 @@ func (p Process) Start(ctx context.Context, req proto.Message) error {
 
 // Status describes the process.
 func (p Process) Status(ctx context.Context) (*statev1.ProcessStatus, error) {
-	d, to, err := p.resolve(ctx)
+	d, to, err := resolveProcess(ctx, p)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func (p Process) Result(ctx context.Context) (proto.Message, error) {
 }
 
 func (p Process) wait(ctx context.Context) (*statev1.ProcessStatus, error) {
-	d, to, err := p.resolve(ctx)
+	d, to, err := resolveProcess(ctx, p)
 	if err != nil {
 		return nil, err
 	}

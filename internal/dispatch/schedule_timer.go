@@ -55,7 +55,7 @@ func (p Pid) TimerStatus(ctx context.Context, name string) (TimerStatus, error) 
 
 // readTimer returns the row of a timer, or nil if there is none.
 func (p Pid) readTimer(ctx context.Context, name string) (*statev1.StoredTask, error) {
-	turn, err := p.turnForTimer(ctx, name)
+	turn, err := turnForTimer(ctx, p, name)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func (p Pid) ChangeTimer(ctx context.Context, name string, change link.TaskKind)
 }
 
 func (p Pid) changeTimer(ctx context.Context, task link.Task) (found bool, err error) {
-	turn, err := p.turnForTimer(ctx, task.Name)
+	turn, err := turnForTimer(ctx, p, task.Name)
 	if err != nil {
 		return false, err
 	}
@@ -100,7 +100,7 @@ func (p Pid) changeTimer(ctx context.Context, task link.Task) (found bool, err e
 
 // turnForTimer returns the turn of the timer's actor that ctx belongs to, or nil outside of transactions. It refuses all other contexts,
 // because a request would neither be isolated nor rolled back.
-func (p Pid) turnForTimer(ctx context.Context, name string) (*actor.Turn, error) {
+func turnForTimer(ctx context.Context, p Pid, name string) (*actor.Turn, error) {
 	if fail := checkTimerName(name); fail != nil {
 		return nil, fail.Err()
 	}
