@@ -327,6 +327,9 @@ func TestFramesAndEpochs(t *testing.T) {
 	wire.watchSent(func(_ string, f link.Frame) {
 		if f.Request != nil && f.Request.Method == "Echo" {
 			copied := *f.Request
+			if copied.Task != nil {
+				copied.Task = new(*copied.Task) // the sender reuses its own
+			}
 			copied.Payload = slices.Clone(f.Request.Payload)
 			requests <- copied
 		}

@@ -442,6 +442,9 @@ func TestLateMessageOfFormerMember(t *testing.T) {
 				return true
 			}
 			copied := *f.Request
+			if copied.Task != nil {
+				copied.Task = new(*copied.Task) // the sender reuses its own
+			}
 			copied.Payload = bytes.Clone(f.Request.Payload)
 			copied.ID = 1000
 			late = &copied

@@ -267,6 +267,9 @@ func TestLateFrameOfAbandonedCall(t *testing.T) {
 			}
 			if stale == nil {
 				copied := *f.Request
+				if copied.Task != nil {
+					copied.Task = new(*copied.Task) // the sender reuses its own
+				}
 				copied.Payload = bytes.Clone(f.Request.Payload)
 				stale = &copied
 			}

@@ -401,6 +401,9 @@ func TestLateCallOfTransaction(t *testing.T) {
 			}
 			if late == nil {
 				copied := *f.Request
+				if copied.Task != nil {
+					copied.Task = new(*copied.Task) // the sender reuses its own
+				}
 				copied.Payload = slices.Clone(copied.Payload)
 				if f.Number != nil {
 					copied.ID = f.Number.Number()

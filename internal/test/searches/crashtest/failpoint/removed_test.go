@@ -339,6 +339,9 @@ type renumbering struct {
 func (n *renumbering) Receive(from string, f link.Frame) {
 	if f.Request != nil {
 		c := *f.Request
+		if c.Task != nil {
+			c.Task = new(*c.Task) // the sender reuses its own
+		}
 		n.mu.Lock()
 		n.last[from]++
 		c.ID = n.last[from]
