@@ -57,6 +57,7 @@ func headlines() []headline {
 		{"Workflows of three steps", "workflows", "DBOS", throughput, "processes", []string{"DBOS", "20"}, "× other", nil},
 		{"Workflows over HTTP", "workflows", "Restate", throughput, "processes", []string{"Restate", "20"}, "× other", nil},
 		{"Queued messages", "queues", "River", throughput, "queues", []string{"1", "0 ms", "Cajun, messages"}, "× River", nil},
+		{"Queued jobs of one step", "queues", "River", throughput, "queues", []string{"1", "0 ms", "Cajun, workflows"}, "× River", nil},
 		{"Queued jobs that call a service", "queues", "River", throughput, "queues", []string{"1", "10 ms", "Cajun, workflows"}, "× River", nil},
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/cajun-go/cajun/bench/tpcc"
+	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 )
 
@@ -25,6 +26,8 @@ const (
 	queueRounds = 3
 	// A backlog of up to shortBacklog jobs is worked off whole. Of a longer one, a run does only the beginning.
 	shortBacklog = 10_000
+	// jobsAtOnce is the concurrency of a single queue in each system. Cajun has it in jobs.proto, and allows no more.
+	jobsAtOnce = queuespec.MaxAtOnce
 	// maxRepeats is the number of times that a round works off a short backlog at most.
 	maxRepeats = 50
 	// queueServer keeps all data in memory, and has no checkpoint during a measurement.
@@ -98,6 +101,8 @@ func jobSystems() map[string]func(context.Context, *queueCase) (jobSystem, error
 }
 
 // BenchmarkQueues compares the jobs per second of Cajun, River and DBOS. It has rounds of its own, and runs only if it is named.
+//
+// A single queue runs jobsAtOnce jobs at a time in each system, apart from Cajun's messages.
 //
 // With 1,000 queues, Cajun has an actor for each, and runs one workflow of each at a time. River has 50 workers for each, and polls every 10
 // s. DBOS has partitions of one queue, with 50 at once in each. The backlog is that of all queues together.

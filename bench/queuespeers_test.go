@@ -71,7 +71,7 @@ type riverJobs struct {
 func riverConfig(c *queueCase) *river.Config {
 	config := &river.Config{Logger: quiet(), Workers: river.NewWorkers(), Queues: make(map[string]river.QueueConfig),
 		FetchCooldown: 2 * time.Millisecond, FetchPollInterval: 20 * time.Millisecond}
-	workers := 2000
+	workers := jobsAtOnce
 	if c.queues > 1 {
 		workers = 50
 		config.FetchPollInterval = 10 * time.Second
@@ -203,7 +203,7 @@ func openDBOSJobs(ctx context.Context, c *queueCase) (jobSystem, error) {
 		})
 	}
 	dbos.RegisterWorkflow(executor, workflow)
-	rules := []dbos.QueueOption{dbos.WithWorkerConcurrency(256), dbos.WithQueueBasePollingInterval(20 * time.Millisecond)}
+	rules := []dbos.QueueOption{dbos.WithWorkerConcurrency(jobsAtOnce), dbos.WithQueueBasePollingInterval(20 * time.Millisecond)}
 	var start []dbos.WorkflowOption
 	columns := map[string]string{"workflow_uuid": "'job-' || lpad(n::text, 9, '0')", "created_at": "created_at + n / 100",
 		"inputs": "encode(convert_to(n::text, 'UTF8'), 'base64')"}
