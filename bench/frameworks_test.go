@@ -24,17 +24,23 @@ type frameworkCase struct {
 }
 
 func frameworkCases() []frameworkCase {
+	calls := []struct{ where, work, title string }{
+		{"local", requestWork, "request"},
+		{"local", deadlineWork, "request with a deadline"},
+		{"local", oneWayWork, "one-way call"},
+		{"remote", requestWork, "request"},
+		{"remote", oneWayWork, "one-way call"},
+	}
+
 	var all []frameworkCase
-	for _, where := range []string{"local", "remote"} {
-		for _, work := range [][2]string{{requestWork, "request"}, {oneWayWork, "one-way call"}} {
-			for _, n := range []int{1, meterCallers} {
-				all = append(all, frameworkCase{
-					name:     where + "/" + work[0] + "/" + name(n),
-					title:    where + " " + work[1] + ", " + atOnce(n),
-					isRemote: where == "remote",
-					load:     meterLoad{Work: work[0], Callers: n, Length: frameworkRound},
-				})
-			}
+	for _, c := range calls {
+		for _, n := range []int{1, meterCallers} {
+			all = append(all, frameworkCase{
+				name:     c.where + "/" + c.work + "/" + name(n),
+				title:    c.where + " " + c.title + ", " + atOnce(n),
+				isRemote: c.where == "remote",
+				load:     meterLoad{Work: c.work, Callers: n, Length: frameworkRound},
+			})
 		}
 	}
 	return append(all, frameworkCase{name: "activation", title: "activation", load: meterLoad{Work: activationWork, Callers: 8}})

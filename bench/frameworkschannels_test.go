@@ -1,6 +1,7 @@
 package bench
 
 import (
+	"context"
 	"encoding/binary"
 	"net"
 	"sync"
@@ -146,6 +147,18 @@ func channelCallsTo(mailbox chan<- channelCall) meterCalls {
 		total: func() (int64, error) {
 			mailbox <- request
 			return <-replies, nil
+		},
+		totalInTime: func() (int64, error) {
+			ctx, cancel := context.WithTimeout(context.Background(), meterDeadline)
+			defer cancel()
+
+			mailbox <- request // it has room, because its only caller waits for each reply
+			select {
+			case count := <-replies:
+				return count, nil
+			case <-ctx.Done():
+				return 0, ctx.Err()
+			}
 		},
 	}
 }

@@ -3,6 +3,7 @@ package bench
 import (
 	"context"
 	"log/slog"
+	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
 	protoremote "github.com/asynkron/protoactor-go/remote"
@@ -102,7 +103,7 @@ func startCajunMeters(hasDefaults bool) func(meterSetup) (meterNode, error) {
 }
 
 func (n *cajunMeters) activate(key string) error {
-	_, err := n.total(benchv1cajun.NewMeterPid(n.node, key))
+	_, err := n.total(context.Background(), benchv1cajun.NewMeterPid(n.node, key))
 	return err
 }
 
@@ -110,7 +111,12 @@ func (n *cajunMeters) meter(i int) meterCalls {
 	pid := benchv1cajun.NewMeterPid(n.node, meterKey(i))
 	return meterCalls{
 		count: func() error { return n.count(pid) },
-		total: func() (int64, error) { return n.total(pid) },
+		total: func() (int64, error) { return n.total(context.Background(), pid) },
+		totalInTime: func() (int64, error) {
+			ctx, cancel := context.WithTimeout(context.Background(), meterDeadline)
+			defer cancel()
+			return n.total(ctx, pid)
+		},
 	}
 }
 
@@ -121,12 +127,12 @@ func (n *cajunMeters) count(pid benchv1cajun.MeterPid) error {
 	return pid.CountShared(context.Background(), n.requests.count)
 }
 
-func (n *cajunMeters) total(pid benchv1cajun.MeterPid) (int64, error) {
+func (n *cajunMeters) total(ctx context.Context, pid benchv1cajun.MeterPid) (int64, error) {
 	if n.hasDefaults {
-		reply, err := pid.Total(context.Background(), n.requests.total)
+		reply, err := pid.Total(ctx, n.requests.total)
 		return reply.GetCount(), err
 	}
-	reply, err := pid.TotalShared(context.Background(), n.requests.total)
+	reply, err := pid.TotalShared(ctx, n.requests.total)
 	return reply.GetCount(), err
 }
 
@@ -166,7 +172,7 @@ func (n *protoActorMeters) activate(key string) error {
 	if err != nil {
 		return err
 	}
-	_, err = n.total(pid)
+	_, err = n.total(pid, meterTimeout)
 	return err
 }
 
@@ -177,12 +183,14 @@ func (n *protoActorMeters) meter(i int) meterCalls {
 			n.system.Root.Send(pid, n.requests.count)
 			return nil
 		},
-		total: func() (int64, error) { return n.total(pid) },
+		total:       func() (int64, error) { return n.total(pid, meterTimeout) },
+		totalInTime: func() (int64, error) { return n.total(pid, meterDeadline) },
 	}
 }
 
-func (n *protoActorMeters) total(pid *actor.PID) (int64, error) {
-	reply, err := n.system.Root.RequestFuture(pid, n.requests.total, meterTimeout).Result()
+// total takes a timeout, because the futures of Proto.Actor have no context.
+func (n *protoActorMeters) total(pid *actor.PID, timeout time.Duration) (int64, error) {
+	reply, err := n.system.Root.RequestFuture(pid, n.requests.total, timeout).Result()
 	if err != nil {
 		return 0, err
 	}

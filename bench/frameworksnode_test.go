@@ -22,6 +22,8 @@ const (
 	idleMeters  = 100_000
 	// meterTimeout bounds a request, and the wait for the one-way calls of a window.
 	meterTimeout = 30 * time.Second
+	// meterDeadline is the time that a caller gives each of its requests with a deadline.
+	meterDeadline = 10 * time.Second
 )
 
 // meterNode is a node of a framework. Its actors are meters: they count one-way calls, and answer a request with the count.
@@ -41,6 +43,8 @@ func meterKey(i int) string { return fmt.Sprint("meter-", i) }
 type meterCalls struct {
 	count func() error
 	total func() (int64, error)
+	// totalInTime is total with a new deadline of meterDeadline. Only local actors need it.
+	totalInTime func() (int64, error)
 }
 
 // meterSetup is the argument of the process.
@@ -70,6 +74,7 @@ type meterLoad struct {
 const (
 	noWork         = "none"
 	requestWork    = "request"
+	deadlineWork   = "deadline"
 	oneWayWork     = "one-way"
 	activationWork = "activation"
 )
@@ -205,10 +210,13 @@ func (p *meterProcess) call(load meterLoad) (calls int64, took time.Duration, er
 	var sum atomic.Int64
 	took, err = drive(load.Callers, load.Callers, func(caller int) (err error) {
 		var n int64
-		if load.Work == oneWayWork {
-			n, err = p.callers[caller].countUntil(&isOver, meterWindow/load.Callers)
-		} else {
-			n, err = p.callers[caller].askUntil(&isOver)
+		switch m := p.callers[caller]; load.Work {
+		case oneWayWork:
+			n, err = m.countUntil(&isOver, meterWindow/load.Callers)
+		case deadlineWork:
+			n, err = askUntil(&isOver, m.totalInTime)
+		default:
+			n, err = askUntil(&isOver, m.total)
 		}
 		sum.Add(n)
 		return err
@@ -216,9 +224,9 @@ func (p *meterProcess) call(load meterLoad) (calls int64, took time.Duration, er
 	return sum.Load(), took, err
 }
 
-func (m meterCalls) askUntil(isOver *atomic.Bool) (calls int64, err error) {
+func askUntil(isOver *atomic.Bool, ask func() (int64, error)) (calls int64, err error) {
 	for ; !isOver.Load(); calls++ {
-		if _, err := m.total(); err != nil {
+		if _, err := ask(); err != nil {
 			return 0, err
 		}
 	}
