@@ -101,7 +101,7 @@ func createRows(ctx context.Context, db *pgx.Conn, customers int) error {
 	return err
 }
 
-// serveCustomerRows answers the same requests as serveCustomerActors, each with one statement.
+// serveCustomerRows answers the same requests as serveCustomerActors, each with one statement. SelectAndCharge needs two.
 func serveCustomerRows(postgres string) (address string, stop func(), err error) {
 	pool, err := pgxpool.New(context.Background(), postgres+sqlPool)
 	if err != nil {
@@ -117,13 +117,34 @@ func serveCustomerRows(postgres string) (address string, stop func(), err error)
 		err = pool.QueryRow(ctx, sql, args...).Scan(&out.Cents)
 		return out, err
 	})
-	handleJSON(mux, "Show", func(ctx context.Context, r *http.Request, _ struct{}) (c customerRow, err error) {
-		err = pool.QueryRow(ctx, "select name, email, country, plan, address, since, cents, orders from customer where key = $1", r.PathValue("key")).
-			Scan(&c.Name, &c.Email, &c.Country, &c.Plan, &c.Address, &c.Since, &c.Cents, &c.Orders)
-		return c, err
+	handleJSON(mux, "SelectAndCharge", func(ctx context.Context, r *http.Request, in amount) (amount, error) {
+		return selectAndCharge(ctx, pool, r.PathValue("key"), in.Cents)
+	})
+	handleJSON(mux, "Show", func(ctx context.Context, r *http.Request, _ struct{}) (customerRow, error) {
+		return selectCustomer(ctx, pool, r.PathValue("key"))
 	})
 	server := httptest.NewServer(mux)
 	return fmt.Sprint(server.Listener.Addr(), " ", os.Getpid()), func() { server.Close(); pool.Close() }, nil
+}
+
+func selectCustomer(ctx context.Context, pool *pgxpool.Pool, key string) (c customerRow, err error) {
+	err = pool.QueryRow(ctx, "select name, email, country, plan, address, since, cents, orders from customer where key = $1", key).
+		Scan(&c.Name, &c.Email, &c.Country, &c.Plan, &c.Address, &c.Since, &c.Cents, &c.Orders)
+	return c, err
+}
+
+// selectAndCharge decides in the program, as an actor does. It needs no transaction, because the number of orders is a version.
+func selectAndCharge(ctx context.Context, pool *pgxpool.Pool, key string, cents int32) (left amount, err error) {
+	c, err := selectCustomer(ctx, pool, key)
+	if err != nil {
+		return left, err
+	}
+	if c.Cents < cents {
+		return left, errNoMoney
+	}
+	const update = "update customer set cents = $2, orders = orders + 1 where key = $1 and orders = $3 returning cents"
+	err = pool.QueryRow(ctx, update, key, c.Cents-cents, c.Orders).Scan(&left.Cents)
+	return left, err
 }
 
 type amount struct {

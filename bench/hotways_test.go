@@ -93,7 +93,7 @@ func withOneWayCredit() design {
 type homeAccount struct{ *account }
 
 func (a homeAccount) Transfer(ctx context.Context, r *benchv1.TransferRequest) (*benchv1.AccountState, error) {
-	if a.state.Cents-r.GetCents() < -credit {
+	if a.state.Cents < r.GetCents() {
 		return nil, errNoMoney
 	}
 	a.state.Cents -= r.GetCents()
@@ -109,7 +109,7 @@ type oneWayAccount struct {
 }
 
 func (a *oneWayAccount) Transfer(ctx context.Context, r *benchv1.TransferRequest) (*benchv1.AccountState, error) {
-	if a.state.Cents-r.GetCents() < -credit {
+	if a.state.Cents < r.GetCents() {
 		return nil, errNoMoney
 	}
 	a.state.Cents -= r.GetCents()

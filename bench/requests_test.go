@@ -35,16 +35,18 @@ type requestLoad struct {
 	pause time.Duration // after each request
 	// isWarm chooses customers that have got a write at the start. hasKey gives each request an idempotency key.
 	isWarm, hasKey bool
+	// alsoSelects adds a further baseline: SQL with a select and an update.
+	alsoSelects bool
 }
 
 func requestLoads() []requestLoad {
 	const pause = 2 * time.Millisecond
 	return []requestLoad{
 		{name: "warm", method: "Charge", callers: 1, oneOf: 400, pause: pause, isWarm: true},
-		{name: "write", method: "Charge", callers: 1, oneOf: 400, pause: pause},
+		{name: "write", method: "Charge", callers: 1, oneOf: 400, pause: pause, alsoSelects: true},
 		{name: "key", method: "Charge", callers: 1, oneOf: 400, pause: pause, hasKey: true},
 		{name: "read", method: "Show", callers: 1, oneOf: 400, pause: pause},
-		{name: "busy", method: "Charge", callers: 64, oneOf: 50},
+		{name: "busy", method: "Charge", callers: 64, oneOf: 50, alsoSelects: true},
 	}
 }
 
@@ -62,8 +64,8 @@ type customerService struct {
 	used, reused, orders atomic.Int64
 }
 
-// BenchmarkRequests compares a request to an actor that is not in memory with one statement of SQL. It has rounds of its own,
-// and runs only if it is named.
+// BenchmarkRequests compares a request to an actor that is not in memory with one statement of SQL, and a write also with a
+// select and an update. It has rounds of its own, and runs only if it is named.
 func BenchmarkRequests(b *testing.B) {
 	if !strings.Contains(flagValue[string]("test.bench"), "Requests") {
 		b.Skip("it runs only if it is named")
@@ -79,6 +81,12 @@ func BenchmarkRequests(b *testing.B) {
 				s := services[(i+round)%len(services)]
 				prepare(s)
 				s.measure(load)
+			}
+			if load.alsoSelects {
+				selecting := load
+				selecting.name += "-select"
+				selecting.method = "SelectAndCharge"
+				sql.measure(selecting)
 			}
 		}
 	}
@@ -193,7 +201,8 @@ func (s *customerService) send(load requestLoad) int {
 func (s *customerService) request(load requestLoad) error {
 	body := "{}"
 	price := int32(0)
-	if load.method == "Charge" {
+	isWrite := load.method != "Show"
+	if isWrite {
 		body = `{"cents":1}`
 		price = 1
 	}
@@ -213,7 +222,7 @@ func (s *customerService) request(load requestLoad) error {
 	if err != nil {
 		return err
 	}
-	if load.method == "Charge" {
+	if isWrite {
 		s.orders.Add(1)
 	}
 	if want := newCustomer(i).Cents - price; reply.Cents != want {
@@ -272,18 +281,20 @@ func requestTable(f figures) string {
 		{"write", "write, one at a time", "cpu-µs", "CPU, µs"},
 		{"write", "", "program-µs", "in the program"},
 		{"write", "", "database-µs", "in the database"},
-		{"key", "the same with an idempotency key", "cpu-µs", "CPU, µs"},
+		{"write-select", "the same beside a select and an update", "cpu-µs", "CPU, µs"},
+		{"key", "write with an idempotency key", "cpu-µs", "CPU, µs"},
 		{"warm", "write to an actor in memory", "cpu-µs", "CPU, µs"},
 		{"read", "read, one at a time", "cpu-µs", "CPU, µs"},
 		{"read", "", "program-µs", "in the program"},
 		{"read", "", "database-µs", "in the database"},
 		{"busy", "write, 64 at a time", "cpu-µs", "CPU, µs"},
+		{"busy-select", "the same beside a select and an update", "cpu-µs", "CPU, µs"},
 		{"write", "write, one at a time", "bytes", "WAL, bytes"},
 		{"images", "write after a checkpoint", "bytes", "WAL with full-page images, bytes"},
 		{"disk", "a customer", "bytes", "disk, bytes"},
 	} {
 		sql := "Requests/" + r.name + "/sql"
-		own := "Requests/" + r.name + "/cajun"
+		own := "Requests/" + strings.TrimSuffix(r.name, "-select") + "/cajun"
 		ratios := f.ratios(own, sql, r.unit)
 		rows = append(rows, []string{r.title, r.cost, thousands(median(f[[2]string{sql, r.unit}])), thousands(median(f[[2]string{own, r.unit}])),
 			fmt.Sprintf("%.2f", median(ratios)), spreadOf(ratios)})

@@ -13,7 +13,10 @@ import (
 	"github.com/cajun-go/cajun/bench/gen/bench/v1/benchv1cajun"
 )
 
-// wallet is the actor of BenchmarkOverload.
+// credit is how many cents a wallet may owe. Each payment checks it.
+const credit = 1 << 40
+
+// wallet is the actor of BenchmarkOverload. Its state never becomes empty, because it lists its payments.
 type wallet struct {
 	self       *cajun.Self
 	state      *benchv1.WalletState
