@@ -27,7 +27,8 @@ func (c CallID) String() string {
 	case c.Key != "":
 		return fmt.Sprintf("key:%q", c.Key)
 	case c.Session != "":
-		return fmt.Sprintf("%s#%d", c.Session, c.Sequence)
+		var digits [20]byte
+		return c.Session + "#" + string(strconv.AppendUint(digits[:0], c.Sequence, 10))
 	}
 	return ""
 }

@@ -33,7 +33,15 @@ type batch struct {
 	behind *writeBehind
 	// done is closed when the batch is completed or aborted for all participants.
 	done chan struct{}
+	// few saves the allocations of participants and waiting for a small batch.
+	few struct {
+		participants [fewActors]*Participant
+		waiting      [fewActors]*waiting
+	}
 }
+
+// fewActors is the number of actors up to which a batch allocates no lists.
+const fewActors = 2
 
 // flush begins to store the staged turns of the group. If a participant is still in an earlier flush, it returns
 // the batch of that one, which flushes the group after its end. The caller holds the lock.
@@ -55,13 +63,13 @@ func (g *group) beginFlush() (_ *batch, isNew bool) {
 		}
 	}
 
-	b.waiting = make([]*waiting, len(b.participants))
+	b.waiting = slices.Grow(b.few.waiting[:0], len(b.participants))
 	b.alone = len(b.participants) == 1 && b.size.Turns == 1 && b.participants[0].waiting.countReplies() <= 1
 	actors := make([]*journal.Actor, len(b.participants))
 	for i, m := range b.participants {
 		m.owner.FlushStarted()
 		actors[i] = m.Journal.Actor()
-		b.waiting[i] = m.take()
+		b.waiting = append(b.waiting, m.take())
 		m.flushing = b
 		m.isOpen.Store(false)
 	}

@@ -54,7 +54,8 @@ func mergeGroups(joined []*Participant, more journal.Size) {
 	}
 	g := largest.in.Load()
 	if g.next == nil {
-		g.next = &batch{participants: largest.members(), done: make(chan struct{})}
+		g.next = &batch{done: make(chan struct{})}
+		g.next.participants = append(g.next.few.participants[:0], largest)
 		g.next.timer = time.AfterFunc(maxGathering, g.endGathering)
 	}
 

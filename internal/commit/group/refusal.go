@@ -65,7 +65,7 @@ func (m *Participant) hasSteps() bool {
 
 // newStep describes the actors of a transaction before its staging. The first one of joined is the root.
 func newStep(transaction uint64, joined []*Participant, called []Called) step {
-	s := step{transaction: transaction, seen: joined}
+	s := step{transaction: transaction, seen: slices.Clone(joined)}
 	add := func(m *Participant) {
 		s.changed = append(s.changed, change{m, m.Journal.Checkpoint(), m.waiting.mark()})
 	}

@@ -153,9 +153,10 @@ const callersField, rowField, sessionField = 50, 1, 2
 
 // appendRecorded adds the callers to the encoded record of a stage.
 func (a *Actor) appendRecorded(record []byte, s *stage) []byte {
+	var buffer [maxRecordedBytes]byte
 	for i := range a.sessions {
 		if x := &a.sessions[i]; x.staysInRecord(s) {
-			row := a.callerRow(x.session)
+			row := appendCallerRow(buffer[:0], &x.Window)
 			size := 2 + protowire.SizeBytes(len(row)) + protowire.SizeBytes(len(x.session))
 			record = protowire.AppendTag(slices.Grow(record, size+8), callersField, protowire.BytesType)
 			record = protowire.AppendVarint(record, uint64(size))
