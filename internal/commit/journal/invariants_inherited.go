@@ -266,3 +266,8 @@ func (a *Actor) WaitsForTurn(method, timer string) bool {
 	a.assertLocked()
 	return a.items.WaitsForTurn(method, timer)
 }
+
+func (a *Actor) RoomToStart(q *Queue, now int64) int {
+	a.assertLocked()
+	return a.items.RoomToStart(q, now)
+}

@@ -20,6 +20,9 @@ const (
 	MaxChanges = 68
 )
 
+// MaxSharedChanges is MaxChanges for a turn that only stores how far many processes have come. A store with large transactions takes more.
+func MaxSharedChanges(limits state.Limits) int { return max(MaxChanges, limits.Rows/5) }
+
 // Size is an estimate of how much turns add to a store transaction.
 type Size struct {
 	// Turns is the number of turns, and Commits that of the commits and checks.

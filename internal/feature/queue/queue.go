@@ -9,6 +9,7 @@
 //  3. Queues.Next returns it when it is stored, because the turn that has added it could still be rolled back (run.go). From there on it is an
 //     accepted message, so retries, dead letters and the marks of crashes are the same. After a crash, the new owner stores each element
 //     in the front before it runs, so that it can count further crashes.
+//     Where a queue runs several processes at once, Queues.StartMany takes most elements before that, without a turn (start.go).
 //  4. Queues.Begin lets it run if the rate allows that. Before attempts begin, the actor stores a grant that counts them at a time in the near
 //     future, and it uses the grant only before that time. So the next owner never knows too few attempts (package rate).
 //

@@ -99,7 +99,8 @@ func TestRunsShareTurns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				actor := &busyActor{t: t, free: make(chan struct{}), gone: c.gone, failing: c.failingTurn}
-				shard := New(Config{Shard: actor, Context: t.Context(), Places: NewPlaces(), Logger: slog.New(slog.DiscardHandler)})
+				shard := New(Config{Shard: actor, Context: t.Context(), MaxSharedChanges: journal.MaxChanges,
+					Places: NewPlaces(), Logger: slog.New(slog.DiscardHandler)})
 				row := &statev1.StoredTask{Message: &statev1.Message{Method: "Work", Version: 1}}
 				step := &statev1.StoredTask{Step: &statev1.Step{Value: make([]byte, c.bytes)}}
 
