@@ -43,11 +43,9 @@ func (h *handler) admit(t *transfer, r *http.Request, m *schema.Method, key stri
 	return fail == nil
 }
 
-// withClient tells the admission control about a request. Browsers and curl send no timeout, and yet nobody wants to wait in a queue for
-// all of the default one.
+// withClient tells the admission control about a request.
 func (in *inbound) withClient(ctx context.Context) context.Context {
-	_, isBounded := ctx.Deadline()
-	return dispatch.WithClient(ctx, dispatch.Client{Untimed: !isBounded, Crowded: in.response.place.isCrowded()})
+	return dispatch.WithClient(ctx, in.response.place.isCrowded())
 }
 
 // callForm is how a client sends a call with one reply.

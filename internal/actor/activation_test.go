@@ -32,7 +32,7 @@ func TestCallSize(t *testing.T) {
 	if invariant.Enabled {
 		t.Skip("a call has further fields for assertions")
 	}
-	const class = 416
+	const class = 160
 	if size := unsafe.Sizeof(call{}); size > class {
 		t.Errorf("a call has %d bytes, more than %d: group small fields, or move a field into callExtras", size, class)
 	}

@@ -3,13 +3,15 @@ package actor
 import (
 	"testing"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/mono"
 )
 
 // quickPolicy returns the policy of a method whose latest turns were all fast.
-func quickPolicy(t *testing.T, limit int32) (*inlinePolicy, time.Time) {
+func quickPolicy(t *testing.T, limit int32) (*inlinePolicy, mono.Time) {
 	t.Helper()
-	now := time.Now()
-	p := &inlinePolicy{limit: limit, origin: now}
+	now := mono.Now()
+	p := &inlinePolicy{limit: limit}
 	for range quickTurns {
 		if p.begin(now) {
 			t.Fatal("the handler runs inline before enough fast turns")

@@ -19,7 +19,7 @@ func (c *call) keeps(err error) bool {
 	if !rpc.Keeps(err) || c.isWatched() || c.origin == originProcess {
 		return false
 	}
-	isCutShort := c.turn.interruption() != nil && isContextError(err) // see handlerFailure
+	isCutShort := c.interruption() != nil && isContextError(err) // see handlerFailure
 	return !isCutShort
 }
 

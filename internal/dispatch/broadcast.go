@@ -53,8 +53,7 @@ func sendAll(ctx context.Context, c captured, err error, req proto.Message, to *
 	}
 
 	d := Of(turn.Network().(Caller))
-	o := d.calls.Get().(*outgoing)
-	defer d.recycle(o)
+	o := new(outgoing)
 	o.Method = c.spec
 	o.Request = c.asSent
 	o.options = c.options(ctx)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/link"
 )
 
 // An Arrival is a call from outside of the cluster whose request has not been read yet.
@@ -40,8 +39,8 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 		return nil
 	}
 
-	o := d.calls.Get().(*outgoing)
-	defer d.recycle(o)
+	o := new(outgoing)
+	o.options.isOfClient = true
 	o.Method = a.Method
 	o.Key = a.Key
 	o.Request = a.Method.Request().New().Interface()
@@ -49,9 +48,8 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 		return nil // the call itself reports that
 	}
 	if end := o.Began.Add(a.Timeout); a.Timeout > 0 && (o.OwnDeadline || end.Before(o.Deadline)) {
-		o.Deadline = end
+		o.chooseDeadline(end)
 	}
-	o.Client = withTimeouts(ctx, link.Client{Untimed: a.Timeout == 0}, a.Method.OwnTimeout())
 
 	r, _ := d.route(o)
 	isRemote := r.peer != nil && r.hasMethod

@@ -10,7 +10,6 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/call/stream"
-	"github.com/cajun-go/cajun/link"
 )
 
 // Open calls a method of an actor that replies with a stream, and returns the events.
@@ -26,11 +25,11 @@ func (p Pid) Open(ctx context.Context, m *rpc.Method, req proto.Message) (iter.S
 
 // openStream calls a method that replies with a stream, and returns its reader.
 func openStream(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
-	d, o, err := newCall(ctx, p, spec, req, link.TaskCall)
+	o := new(outgoing)
+	d, err := o.describe(ctx, p, spec, req)
 	if err != nil {
 		return nil, err
 	}
-	defer d.recycle(o)
 	o.openCtx = ctx
 	if _, err := d.call(ctx, o); err != nil {
 		if o.events != nil { // an interceptor has returned an error although the stream is open

@@ -52,13 +52,9 @@ func (o *outgoing) isThrottled() bool {
 	return o.timeout() <= admission.HastyTimeout
 }
 
-// timeout returns the timeout that counts for the admission of a call.
+// timeout returns the admission.QueueingTimeout of a call. Only the actor's node knows how long such calls need.
 func (o *outgoing) timeout() time.Duration {
-	timeout := o.Deadline.Sub(o.Began)
-	if o.Client.Untimed {
-		return min(timeout, admission.HastyTimeout)
-	}
-	return timeout
+	return admission.QueueingTimeout(o.Deadline.Sub(o.Began), o.Client.Untimed, 0)
 }
 
 // check returns the failure of a call that is not sent to the node with this session, or nil. Then it counts so many calls as sent.

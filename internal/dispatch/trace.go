@@ -17,6 +17,9 @@ import (
 
 // startSpan puts that context into the headers of a call, and gives the call a span if its trace is sampled. The returned context has both.
 func (o *outgoing) startSpan(ctx context.Context, tracer *telemetry.Tracer) context.Context {
+	if tracer == nil {
+		return ctx
+	}
 	if o.child != nil {
 		ctx = o.withHeaders(ctx, headersForChild(ctx))
 	}

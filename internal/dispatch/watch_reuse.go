@@ -153,6 +153,3 @@ func reusable(r rpc.Result) *reusedReply {
 	}
 	return &reusedReply{payload: payload, seen: *r.Changes.Seen}
 }
-
-// NoteHeaders tells a watch that an outbound interceptor has asked for a header, which may come from the calling handler.
-func (o *outgoing) NoteHeaders() { o.turn.NoteHeaders() }

@@ -5,6 +5,8 @@ import (
 	"context"
 	"sync/atomic"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/base/mono"
 )
 
 // Context is a context with a deadline. It creates a timer only when a goroutine waits for
@@ -12,7 +14,7 @@ import (
 type Context struct {
 	context.Context // the parent
 	// At ends the context. Zero means no deadline.
-	At time.Time
+	At mono.Time
 	// MaxWait ends the context that long after the first call of Done. Zero means no limit.
 	MaxWait time.Duration
 	// IsUnlimited disables MaxWait if it returns true at the first call of Done. It may be nil.
@@ -33,7 +35,7 @@ func (c *Context) Deadline() (time.Time, bool) {
 	if c.At.IsZero() {
 		return c.Context.Deadline()
 	}
-	return c.At, true
+	return c.At.Std(), true
 }
 
 // Value implements context.Context. It uses the inner context, so that contexts derived from c need
@@ -50,14 +52,14 @@ func (c *Context) Done() <-chan struct{} {
 	if c.inner.Load() == nil {
 		end := c.At
 		if c.MaxWait > 0 && (c.IsUnlimited == nil || !c.IsUnlimited()) {
-			if soon := time.Now().Add(c.MaxWait); end.IsZero() || soon.Before(end) {
+			if soon := mono.Now().Add(c.MaxWait); end.IsZero() || soon.Before(end) {
 				end = soon
 			}
 		}
 		if end.IsZero() {
 			return c.Context.Done()
 		}
-		if ctx, cancel := context.WithDeadline(c.Context, end); !c.inner.CompareAndSwap(nil, &timed{ctx, cancel}) {
+		if ctx, cancel := context.WithDeadline(c.Context, end.Std()); !c.inner.CompareAndSwap(nil, &timed{ctx, cancel}) {
 			cancel() // another goroutine was first
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/mono"
 	"github.com/cajun-go/cajun/internal/call/deadline"
 )
 
@@ -15,7 +16,7 @@ func TestContextIsReused(t *testing.T) {
 	parent, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	before := runtime.NumGoroutine()
-	d := &deadline.Context{Context: parent, At: time.Now().Add(time.Hour)}
+	d := &deadline.Context{Context: parent, At: mono.Now().Add(time.Hour)}
 	child, end := context.WithCancel(d)
 	if now := runtime.NumGoroutine(); now > before {
 		t.Errorf("the derived context has started %d goroutines, want 0", now-before)

@@ -3,10 +3,10 @@ package peer
 import (
 	"bytes"
 	"sync"
-	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/base/mono"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
@@ -20,7 +20,7 @@ const maxResent = 8
 type LateReply struct {
 	method *rpc.Method
 	// delaysStopSince is request.delaysStopSince.
-	delaysStopSince time.Time
+	delaysStopSince mono.Time
 	arrived         sleep.Bell
 	// attempts belongs to the goroutine of the call, and to failOverdue while that goroutine waits for it.
 	attempts []resentAttempt
@@ -41,14 +41,14 @@ type resentAttempt struct {
 func (p *pending) awaitLate(id uint64, r *request) {
 	invariant.Held(&p.mu)
 
-	if !r.resends || r.late == nil {
+	if !r.resends || !r.takesLate {
 		return
 	}
 
-	if *r.late == nil {
-		*r.late = &LateReply{method: r.call.Method, delaysStopSince: r.delaysStopSince(), arrived: sleep.NewBell()}
+	if r.late == nil {
+		r.late = &LateReply{method: r.method, delaysStopSince: r.delaysStopSince, arrived: sleep.NewBell()}
 	}
-	late := *r.late
+	late := r.late
 	late.attempts = append(late.attempts, resentAttempt{p, id})
 
 	if p.resent == nil {

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/base/mono"
 	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
@@ -109,7 +110,7 @@ func (p *Peer) awaitRoom(ctx context.Context, c *rpc.Call) *rpc.Failure {
 	}
 
 	c.HasWaited = true
-	asking, cancel := context.WithTimeout(ctx, min(askTimeout, time.Until(c.Deadline)))
+	asking, cancel := context.WithTimeout(ctx, min(askTimeout, mono.Until(c.Deadline)))
 	defer cancel()
 	fail := p.askForRoom(asking, c.ActorID, c.Shard)
 
@@ -118,7 +119,7 @@ func (p *Peer) awaitRoom(ctx context.Context, c *rpc.Call) *rpc.Failure {
 		return nil
 	case ctx.Err() != nil:
 		return p.unsent(rpc.CauseOf(ctx))
-	case !time.Now().Before(c.Deadline):
+	case !mono.Now().Before(c.Deadline):
 		return p.unsent(context.DeadlineExceeded)
 	case fail.Outcome == guarantee.NotExecuted && !fail.Interrupted:
 		return fail

@@ -7,6 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/base/mono"
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -31,9 +32,8 @@ func TestWaitsEndAtDeadline(t *testing.T) {
 		for i := range cap(ends) {
 			want := minSharedTimer + time.Duration(i*i)*7*time.Millisecond
 			began := time.Now()
-			w := &request{Waiter: rpc.NewWaiter(), peer: there, call: &rpc.Call{Timing: rpc.Timing{OwnDeadline: true}},
-				frame: link.Request{Timeout: want}}
-			if w.setDeadline(began) != rpc.NoTimeout {
+			w := &request{Waiter: rpc.NewWaiter(), peer: there, frame: link.Request{Timeout: want}}
+			if w.setDeadline(&rpc.Call{Timing: rpc.Timing{OwnDeadline: true}}, mono.Of(began)) != rpc.NoTimeout {
 				t.Fatalf("a wait of %v does not use the shared timer", want)
 			}
 			w.Number()
