@@ -42,12 +42,15 @@ func (r *Result) Decode(m *Method) {
 		return // the method has no single reply
 	}
 
-	reply := m.Reply().New().Interface()
-	decode := proto.Unmarshal
+	var reply proto.Message
+	var err error
 	if r.Replayed {
-		decode = DecodeStored
+		reply = m.Reply().New().Interface()
+		err = DecodeStored(r.Payload, reply)
+	} else {
+		reply, err = m.ReplyCodec.Decode(m.Reply(), r.Payload)
 	}
-	if err := decode(r.Payload, reply); err != nil {
+	if err != nil {
 		r.Fail = UnreadableReply(err)
 		return
 	}

@@ -29,6 +29,10 @@ var reachIntoGo = map[string][]string{
 	// Each change of a state is searched for memory in two places. Reflection would take longer than the encoding.
 	"internal/actor/sharing/sharing.go": {memory},
 
+	// Each call measures and copies its messages. Package proto takes more than twice as long for a small one.
+	"internal/base/flat/flat.go":   {memory},
+	"internal/base/flat/layout.go": {memory},
+
 	// The results and errors of steps are stored with their private fields.
 	"internal/task/process/cause_value.go": {memory},
 	"internal/task/stepresult/read.go":     {memory},
