@@ -1,7 +1,7 @@
 package link
 
 import (
-	"maps"
+	"encoding/binary"
 	"slices"
 	"sync/atomic"
 
@@ -28,15 +28,27 @@ type Encoder struct {
 // route identifies a method by its kind and its name.
 type route struct{ kind, method string }
 
-// numbers contains the numbers of routes. Its key is only the method, because hashing one string takes much less time
-// than hashing a struct of two.
+// routeBuckets is the number of lists into which an Encoder divides its routes.
+const routeBuckets = 64
+
+// bucket returns the list of a route. It reads only a part of the names, because a map would cost a fifth of the encoding. The names
+// are those of a program, so few of them share a list.
+func (r route) bucket() uint {
+	hash := uint(len(r.kind)*7 + len(r.method))
+	if r.method != "" {
+		hash += uint(r.method[0])*3 + uint(r.method[len(r.method)-1])*11
+	}
+	return hash % routeBuckets
+}
+
+// numbers contains the numbers of routes.
 type numbers struct {
-	count    uint32
-	byMethod map[string][]numbered
+	count   uint32
+	buckets [routeBuckets][]numbered
 }
 
 type numbered struct {
-	kind   string
+	route
 	number uint32
 }
 
@@ -64,7 +76,7 @@ func (e *Encoder) Append(batch []byte, f *Frame, encoded *Encoded) []byte {
 		size += 1 + protowire.SizeBytes(len(encoded.payload))
 	}
 	batch = appendTag(batch, encoded.field, protowire.BytesType)
-	batch = appendVarint(batch, uint64(size))
+	batch = binary.AppendUvarint(batch, uint64(size))
 	batch = appendUint(batch, frameID, id)
 	batch = appendBytes(batch, framePayload, encoded.payload)
 	batch = appendUint(batch, requestRoute, uint64(number))
@@ -74,8 +86,8 @@ func (e *Encoder) Append(batch []byte, f *Frame, encoded *Encoded) []byte {
 // number returns the number of a route, or 0.
 func (e *Encoder) number(r route) uint32 {
 	if known := e.numbers.Load(); known != nil {
-		for _, n := range known.byMethod[r.method] {
-			if n.kind == r.kind {
+		for _, n := range known.buckets[r.bucket()] {
+			if n.route == r {
 				return n.number
 			}
 		}
@@ -93,9 +105,9 @@ func (e *Encoder) define(r route) uint32 {
 	if known.count == MaxRoutes || len(r.kind)+len(r.method) > maxRoute || e.number(r) != 0 {
 		return 0
 	}
-	changed := &numbers{known.count + 1, make(map[string][]numbered, len(known.byMethod)+1)}
-	maps.Copy(changed.byMethod, known.byMethod)
-	changed.byMethod[r.method] = append(slices.Clip(known.byMethod[r.method]), numbered{r.kind, changed.count})
+	changed := &numbers{known.count + 1, known.buckets}
+	bucket := &changed.buckets[r.bucket()]
+	*bucket = append(slices.Clip(*bucket), numbered{r, changed.count})
 	e.numbers.Store(changed)
 	return changed.count
 }

@@ -1,6 +1,9 @@
 package link
 
-import "errors"
+import (
+	"errors"
+	"fmt"
+)
 
 // Limits of all parts of a frame except its payload, which Config.MaxMessage limits. Encoder and Decoder both enforce
 // them.
@@ -28,3 +31,15 @@ const (
 
 // ErrMalformed is returned if a frame or a batch is not valid according to cajun.link.v1.
 var ErrMalformed = errors.New("link: malformed frame")
+
+// tooLargeError is ErrTooLarge for a part of a frame.
+type tooLargeError struct {
+	what     string
+	n, limit int
+}
+
+func (e tooLargeError) Error() string {
+	return fmt.Sprintf("%v: %d %s, the limit is %d", ErrTooLarge, e.n, e.what, e.limit)
+}
+
+func (e tooLargeError) Unwrap() error { return ErrTooLarge }

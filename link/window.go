@@ -26,13 +26,13 @@ func (w *Window) Admit(id uint64) bool {
 		return false
 	}
 	w.reach(word)
-	slot := &w.words[word%uint64(len(w.words))]
+	slot := w.slot(word)
 	if *slot&bit != 0 {
 		return false
 	}
 	*slot |= bit
 	for {
-		lowest := &w.words[w.low%uint64(len(w.words))]
+		lowest := w.slot(w.low)
 		if *lowest != allSeen {
 			return true
 		}
@@ -40,6 +40,9 @@ func (w *Window) Admit(id uint64) bool {
 		w.low++
 	}
 }
+
+// slot returns the place of a word in the ring.
+func (w *Window) slot(word uint64) *uint64 { return &w.words[word&uint64(len(w.words)-1)] }
 
 // reach extends the remembered words up to word.
 func (w *Window) reach(word uint64) {
@@ -58,7 +61,7 @@ func (w *Window) reach(word uint64) {
 	}
 	grown := make([]uint64, size)
 	for i := range uint64(len(w.words)) {
-		grown[(w.low+i)%size] = w.words[(w.low+i)%uint64(len(w.words))]
+		grown[(w.low+i)%size] = *w.slot(w.low + i)
 	}
 	w.words = grown
 }
@@ -66,7 +69,7 @@ func (w *Window) reach(word uint64) {
 // slide forgets all words below low.
 func (w *Window) slide(low uint64) {
 	for i := range min(low-w.low, uint64(len(w.words))) {
-		w.words[(w.low+i)%uint64(len(w.words))] = 0
+		*w.slot(w.low + i) = 0
 	}
 	w.low = low
 }

@@ -106,7 +106,7 @@ func (ps *Peers) Receive(from string, f link.Frame) {
 	case f.Response != nil:
 		p.receiveResponse(f.Response)
 	case f.Request != nil:
-		p.receiveRequest(f.Request, f.Arrived)
+		p.receiveRequest(&f)
 	case f.Cancel != nil:
 		if c := p.takeRunning(f.Cancel.ID); c != nil {
 			c.Cancel()
