@@ -60,9 +60,8 @@ func BenchmarkSharedCommit(b *testing.B) {
 	}
 	b.Cleanup(stop)
 
-	released := newCommitter(b, postgres, "released")
-	released.install(releasedFunctions)
-	compareCommitters(released, newCommitter(b, postgres, "today"))
+	createReleased(b, postgres, "released")
+	compareCommitters(newCommitter(b, postgres, "released"), newCommitter(b, postgres, "today"))
 	b.ReportMetric(0, "ns/op")
 }
 
@@ -143,14 +142,25 @@ func newCommitter(b *testing.B, postgres, name string) *committer {
 	return c
 }
 
-// install runs a migration again, which replaces the functions that it defines.
-func (c *committer) install(file string) {
-	sql, err := os.ReadFile(file)
+// createReleased creates a schema whose functions for shared commits are those of releasedFunctions.
+func createReleased(b *testing.B, postgres, name string) {
+	store, err := pgstate.Open(b.Context(), postgres, pgstate.WithSchema(name))
 	if err != nil {
-		c.b.Fatal(err)
+		b.Fatal(err)
 	}
-	if _, err := c.db.Exec(c.b.Context(), strings.ReplaceAll(string(sql), "{schema}", c.name)); err != nil {
-		c.b.Fatal(err)
+	defer store.Close()
+	db, err := pgx.Connect(b.Context(), postgres)
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer db.Close(b.Context())
+
+	sql, err := os.ReadFile(releasedFunctions)
+	if err != nil {
+		b.Fatal(err)
+	}
+	if _, err := db.Exec(b.Context(), strings.ReplaceAll(string(sql)+"; drop function {schema}.commit_v10", "{schema}", name)); err != nil {
+		b.Fatal(err)
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/jackc/pgx/v5/pgxpool"
+
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -38,9 +40,9 @@ func underFence(f state.Fence, c state.Commit) state.Commit {
 	return c
 }
 
-func openWithActors(t *testing.T) *Store {
+func openWithActors(t *testing.T, adjust ...func(*pgxpool.Config)) *Store {
 	t.Helper()
-	s := open(t, newSchema(t))
+	s := open(t, newSchema(t), adjust...)
 	seals := []state.Seal{{Shard: actorOf(0, "").Shard, Fence: older}, {Shard: actorOf(1, "").Shard, Fence: older}}
 	if err := errors.Join(s.Seal(deadline(t), seals)...); err != nil {
 		t.Fatal(err)
@@ -110,9 +112,12 @@ func TestRefusedCommitWritesNothing(t *testing.T) {
 		"two fences":               {[]state.Commit{writing(2, "a", 0), underFence(newer, writing(1, "a", 1))}, fencedAt(2, state.Fence{})},
 	} {
 		commits := append([]state.Commit{writing(0, "a", 1)}, c.wrong...)
-		commits = append(commits, writing(0, "b", 0))
 		if err := s.Commit(deadline(t), commits); !reflect.DeepEqual(err, c.want) {
 			t.Errorf("%s: got %v, want %v", name, err, c.want)
+		}
+		commits = append(commits, writing(0, "b", 0))
+		if err := s.Commit(deadline(t), commits); !reflect.DeepEqual(err, c.want) {
+			t.Errorf("%s, beside a new actor: got %v, want %v", name, err, c.want)
 		}
 	}
 
@@ -150,6 +155,9 @@ func TestCommitOfAllSorts(t *testing.T) {
 			if n := a.number(inSchema(s.schema, writers)); n != 1 {
 				t.Errorf("the commit has used %d transaction IDs, want 1", n)
 			}
+
+			mustCommit(t, s, writing(1, "a", 1), writing(0, "c", 1))
+			wantActors(t, s, "0b1 0c2 1a2 1c2")
 		})
 	}
 }
@@ -205,7 +213,7 @@ func TestLockOrderOfRefusedCommit(t *testing.T) {
 		"stored actor":  {writing(0, "c", 0), "select from {schema}.actors where shard = 1 for update"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := openWithActors(t)
+			s := withoutShortWays(openWithActors(t)) // commit_v10 refuses without a lock
 			other := admin(t)
 			watch := admin(t)
 			other.exec(inSchema(s.schema, "begin; select from {schema}.actors where shard = 0 and key = 'c' for update"))

@@ -16,11 +16,17 @@ import (
 func inEachWay(t *testing.T, test func(*testing.T, *Store)) {
 	t.Run("inline", func(t *testing.T) { test(t, open(t, newSchema(t))) })
 	t.Run("function", func(t *testing.T) { test(t, withoutInline(open(t, newSchema(t)))) })
-	t.Run("general call", func(t *testing.T) { test(t, withoutCommitOne(open(t, newSchema(t)))) })
+	t.Run("lock of the session", func(t *testing.T) {
+		s := withoutInline(open(t, newSchema(t)))
+		s.hasCommitOne = false
+		test(t, s)
+	})
+	t.Run("general call", func(t *testing.T) { test(t, withoutShortWays(open(t, newSchema(t)))) })
 }
 
-func withoutCommitOne(s *Store) *Store {
+func withoutShortWays(s *Store) *Store {
 	s.hasCommitOne = false
+	s.hasSessionLock = false
 	return withoutInline(s)
 }
 
@@ -33,7 +39,7 @@ func withoutInline(s *Store) *Store {
 func TestShortWayWritesTheSame(t *testing.T) {
 	t.Parallel()
 	short := open(t, newSchema(t))
-	general := withoutCommitOne(open(t, newSchema(t)))
+	general := withoutShortWays(open(t, newSchema(t)))
 	mustSeal(t, short, newer)
 	mustSeal(t, general, newer)
 	dice := rand.New(rand.NewPCG(1, 2))
@@ -138,14 +144,23 @@ func TestShortWayIsOptional(t *testing.T) {
 		s := withoutInline(open(t, "cajun", own, plain))
 		mustSeal(t, s, older)
 		mustCommit(t, s, aCommit(older, version, "r"))
-		if s.hasCommitOne != wantsShortWay {
-			t.Errorf("hasCommitOne is %v", s.hasCommitOne)
+		replacing := state.Seal{Shard: actorOf(0, "").Shard, Fence: state.Fence{Epoch: version + 1, Session: "s"}}
+		if err := s.Seal(deadline(t), []state.Seal{replacing})[0]; err != nil {
+			t.Error(err)
+		}
+		first, second := aCommit(older, 0, "r"), aCommit(older, 0, "r")
+		first.Actor.Key, second.Actor.Key = fmt.Sprint("first ", version), fmt.Sprint("second ", version)
+		mustCommit(t, s, first, second)
+		first.Version, second.Version = 1, 1
+		mustCommit(t, s, first, second)
+		if s.hasCommitOne != wantsShortWay || s.hasSessionLock != wantsShortWay {
+			t.Errorf("hasCommitOne is %v, and hasSessionLock is %v", s.hasCommitOne, s.hasSessionLock)
 		}
 	}
 	commit(0, false)
 	open(t, "cajun", own)
 	commit(1, true)
-	if err := do("revoke execute on function cajun.commit_one_v6 from {role}"); err != nil {
+	if err := do("revoke execute on function cajun.commit_one_v6, cajun.commit_v10 from {role}"); err != nil {
 		t.Fatal(err)
 	}
 	commit(2, false)

@@ -236,10 +236,11 @@ func TestLockOrder(t *testing.T) {
 		checked   int // one of this many commits is a check
 		take, try string
 	}{
-		"fences":           {true, shards, "update {schema}.fences set epoch = epoch where shard = 0", "select from {schema}.fences where shard > 0 for update skip locked"},
-		"fences of checks": {true, 2, "update {schema}.fences set epoch = epoch where shard = 0", "select from {schema}.fences where shard > 0 for update skip locked"},
-		"actors":           {true, shards, "select from {schema}.actors where shard = 0 for update", "select from {schema}.actors where shard > 0 for update skip locked"},
-		"checked actors":   {true, 2, "select from {schema}.actors where shard = 0 for update", "select from {schema}.actors where shard > 0 for update skip locked"},
+		"fences":              {true, shards, "update {schema}.fences set epoch = epoch where shard = 0", "select from {schema}.fences where shard > 0 for update skip locked"},
+		"fences of checks":    {true, 2, "update {schema}.fences set epoch = epoch where shard = 0", "select from {schema}.fences where shard > 0 for update skip locked"},
+		"actors":              {true, shards, "select from {schema}.actors where shard = 0 for update", "select from {schema}.actors where shard > 0 for update skip locked"},
+		"actors of a session": {true, shards, "select from {schema}.actors where shard = 0 for update", "select from {schema}.actors where shard > 0 for update skip locked"},
+		"checked actors":      {true, 2, "select from {schema}.actors where shard = 0 for update", "select from {schema}.actors where shard > 0 for update skip locked"},
 		"new actors": {false, shards, "insert into {schema}.actors values ('k', 0, 'a', 1, '')",
 			"insert into {schema}.actors select 'k', n, 'a', 1, '' from generate_series(1, 19) n returning shard"},
 		"checked and new actors": {false, 2, "insert into {schema}.actors values ('k', 0, 'a', 1, '')",
@@ -247,6 +248,7 @@ func TestLockOrder(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := open(t, newSchema(t))
+			s.hasSessionLock = name == "actors of a session"
 			taking := admin(t)
 			trying := admin(t)
 			watch := admin(t)

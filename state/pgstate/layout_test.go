@@ -51,7 +51,7 @@ func commitCrowd(t *testing.T, s *Store) (all []state.Actor) {
 // TestDeletionsInPartitions partitions the tables of an open store, and then uses each statement that deletes by position.
 func TestDeletionsInPartitions(t *testing.T) {
 	t.Parallel()
-	s := withoutCommitOne(open(t, newSchema(t)))
+	s := withoutShortWays(open(t, newSchema(t)))
 	a := admin(t)
 	actors := commitCrowd(t, s)
 	a.partition(s.schema, "actors key", "actor_rows key", "agendas key", "index_entries key", "collection_rows owner")

@@ -74,6 +74,7 @@ func testPlans(t *testing.T, analyzed bool) {
 		}
 		planCommits(t, s, seals, round)
 		planRemovals(t, s, seals)
+		planSessionLock(t, s, seals, round)
 		planShortWay(t, s, seals[1].Shard)
 	}
 	whole := regexp.MustCompile(`Seq Scan on (fences|actors|actor_rows|agendas|index_entries)|(Merge|Hash) (Left |Right |Semi |Anti )?Join`)
@@ -86,7 +87,7 @@ func testPlans(t *testing.T, analyzed bool) {
 		}
 	}
 	seen := fmt.Sprint(all)
-	for _, want := range []string{"fences_pkey", "actors_pkey", "actor_rows_pkey", "agendas_pkey", "index_entries_pkey", "LockRows", "(name >= ($11)[",
+	for _, want := range []string{"fences_pkey", "actors_pkey", "actor_rows_pkey", "agendas_pkey", "index_entries_pkey", "LockRows", "($6)[s.n] = version", "(name >= ($11)[",
 		"(name >= p.first) AND (name < p.behind)", "(ROW(value, key) >= ROW($3, $4)) AND (ROW(value, key) < ROW($5, $6))"} {
 		if !strings.Contains(seen, want) {
 			t.Errorf("no plan has %s", want)
@@ -115,6 +116,26 @@ func planCommits(t *testing.T, s *Store, seals []state.Seal, version uint64) {
 	if list, err := s.AgendaShards(deadline(t), "k", 0, 100); err != nil || len(list) != 30 {
 		t.Fatal(list, err)
 	}
+}
+
+// planSessionLock runs the statements of commit_v10.
+func planSessionLock(t *testing.T, s *Store, seals []state.Seal, round uint64) {
+	t.Helper()
+	var group []state.Commit
+	for _, seal := range seals {
+		group = append(group, state.Commit{Actor: state.Actor{Shard: seal.Shard, Key: fmt.Sprint("stored ", round)}, Fence: older})
+	}
+	for range 2 {
+		mustCommit(t, s, group...)
+		for i := range group {
+			group[i].Version++
+			group[i].Put, group[i].Delete = []state.Row{{Name: "row"}}, []string{"gone"}
+		}
+	}
+	for i := range group {
+		group[i] = state.Commit{Actor: group[i].Actor, Fence: older, Version: 2, Remove: true}
+	}
+	mustCommit(t, s, group...)
 }
 
 // planRemovals runs the statements for index entries, prefixes, removals and lists.
@@ -201,7 +222,7 @@ func TestPagesCostTheSame(t *testing.T) {
 // TestOnePlan checks that the server does not plan the statements of each commit again.
 func TestOnePlan(t *testing.T) {
 	s, plans := explained(t, "set auto_explain.log_verbose = on")
-	mustSeal(t, withoutCommitOne(s), older)
+	mustSeal(t, withoutShortWays(s), older)
 	for n := range uint64(10) {
 		plans()
 		mustCommit(t, s, aCommit(older, n, "x"))

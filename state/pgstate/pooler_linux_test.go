@@ -93,3 +93,9 @@ func TestSharedTransactionsBehindPooler(t *testing.T) {
 		t.Errorf("a refusal: %+v", e)
 	}
 }
+
+func TestSessionLockBehindPooler(t *testing.T) {
+	s := openWithActors(t, pgtest.NewPooler(t))
+	mustCommit(t, s, writing(0, "c", 1), writing(1, "c", 1))
+	checkSealWaits(t, s, admin(t), false)
+}

@@ -18,10 +18,10 @@ const maxSeals = 256
 // Seal implements state.Store with a transaction per 256 shards. The failure of a transaction does not change the
 // results of the others.
 //
-// A seal waits for running commits under the old fence. Row locks are not fair in PostgreSQL: as long as new commits
-// share a lock, they overtake a seal that waits for it. So after a quarter of a second for one lock, or a second for
-// all, the seal starts again with a lock of the whole table. Running commits can then finish, and new commits of all shards wait
-// until the seal is done.
+// A seal waits for running commits under the old fence, and for those that have locked its session. Row locks are not fair in
+// PostgreSQL: as long as new commits share a lock, they overtake a seal that waits for it. So after a quarter of a second for one lock, or
+// a second for all, the seal starts again with a lock of the whole table. Running commits can then finish, and new commits of all shards
+// wait until the seal is done.
 func (s *Store) Seal(ctx context.Context, all []state.Seal) []error {
 	ctx, leave, err := s.connections.Enter(ctx)
 	if err == nil {

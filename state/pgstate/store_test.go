@@ -131,7 +131,7 @@ func TestLayout(t *testing.T) {
 	}
 	a := admin(t)
 	for sql, want := range map[string]string{
-		"select string_agg(concat_ws(' ', name, convert_from(value, 'UTF8')), ', ' order by name) from {schema}.meta":                                                   "additions 9, cluster id, version 5",
+		"select string_agg(concat_ws(' ', name, convert_from(value, 'UTF8')), ', ' order by name) from {schema}.meta":                                                   "additions 10, cluster id, version 5",
 		"select concat_ws(' ', convert_from(kind, 'UTF8'), shard, epoch, convert_from(session, 'UTF8')) from {schema}.fences":                                           "test.v1.Kind 4294967295 7 old owner",
 		"select concat_ws(' ', convert_from(kind, 'UTF8'), shard, convert_from(key, 'UTF8'), version, convert_from(record, 'UTF8')) from {schema}.actors":               "test.v1.Kind 4294967295 a 2 r1",
 		"select concat_ws(' ', convert_from(kind, 'UTF8'), shard, convert_from(key, 'UTF8'), encode(name, 'escape'), encode(value, 'escape')) from {schema}.actor_rows": "test.v1.Kind 4294967295 a row r1",

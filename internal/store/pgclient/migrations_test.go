@@ -29,6 +29,7 @@ func TestMigrationsNeverChange(t *testing.T) {
 		"state/pgstate/migrations/additions/007_right_rows.sql":     "905465689e39b262c1e0d44118022af1086676348e23f86b2995832ae5ea5475",
 		"state/pgstate/migrations/additions/008_keys.sql":           "c1e711a5f23885ab5d6865893955b70a646ceca7417d2db9ce99c6851d066932",
 		"state/pgstate/migrations/additions/009_one_search.sql":     "cfff0071f78ff5126176aca8ec6a3232a98f92cea98742c46fcde8190145833c",
+		"state/pgstate/migrations/additions/010_session_lock.sql":   "4f397a01ceff096a37d4bcd2005092933f8b5c336603ea69c78f3d21931152ed",
 		"state/pgstate/migrations/steps/001_actors.sql":             "e1dd8469f5aaf6d2718f9ab121c6ac7a50cfad2d4de07c80786bfdcf43bb5955",
 		"state/pgstate/migrations/steps/002_agendas.sql":            "423e9eeb6b9cca581a7bc9ef625cd6ff82cff3d238bd27eb61c53b207d73065a",
 		"state/pgstate/migrations/steps/003_checks.sql":             "977cf5e522032f9ac7f520c2743c671d4d7f6d14eb868e4d4949c7590b582f2a",
