@@ -110,18 +110,23 @@ func TestCodecKnowsEveryField(t *testing.T) {
 	}}
 	progress := link.Frame{Progress: &link.Progress{ID: 1, Received: 1, Consumed: 1, Probe: 1}}
 	for _, f := range []link.Frame{request, response, progress, {Cancel: &link.Cancel{ID: 1}}} {
-		b, err := tryEncode(link.NewEncoder(0, true), f)
-		if err != nil {
-			t.Fatal(err)
-		}
+		// The first request defines its route, and the second one its address.
+		encoder := newStreamEncoder()
 		var m linkv1.Batch
-		if err := proto.Unmarshal(b, &m); err != nil {
-			t.Fatal(err)
+		for range 2 {
+			b, err := tryEncode(encoder, f)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if err := (proto.UnmarshalOptions{Merge: true}).Unmarshal(b, &m); err != nil {
+				t.Fatal(err)
+			}
 		}
 		var body proto.Message
 		switch {
 		case f.Request != nil:
 			body = m.Requests[0]
+			proto.Merge(body, m.Requests[1])
 		case f.Response != nil:
 			body = m.Responses[0]
 		case f.Cancel != nil:
@@ -249,6 +254,9 @@ func TestDecoderRefuses(t *testing.T) {
 		"route with new names":          {append(body(2, number(3, 1), entry(16, "k")), body(2, number(3, 1), entry(16, "l"))...), link.ErrMalformed},
 		"long route":                    {body(2, number(3, 1), entry(16, strings.Repeat("k", 257))), link.ErrTooLarge},
 		"routes":                        {routes(link.MaxRoutes + 1), link.ErrTooLarge},
+		"unknown address":               {body(2, number(26, 1)), link.ErrMalformed},
+		"addresses":                     {body(2, number(26, link.MaxAddresses+1), entry(4, "k")), link.ErrTooLarge},
+		"long address":                  {body(2, number(26, 1), entry(4, strings.Repeat("k", 513))), link.ErrTooLarge},
 		"two tasks":                     {body(2, body(21), body(21)), link.ErrMalformed},
 		"two redirects":                 {body(3, body(7), body(7)), link.ErrMalformed},
 		"unended group":                 {tag(100, protowire.StartGroupType), link.ErrMalformed},
@@ -335,17 +343,17 @@ func TestEncodeAgreesWithDecoder(t *testing.T) {
 func FuzzDecoder(f *testing.F) {
 	g := generator{rand.New(rand.NewPCG(7, 8))}
 	for range 50 {
-		encoder := link.NewEncoder(0, true)
+		encoder := newStreamEncoder()
 		frame := g.frame()
-		first, err := tryEncode(encoder, frame)
-		if err != nil {
-			f.Fatal(err)
+		var batch []byte
+		for range 3 { // the third request has the number of its address
+			b, err := tryEncode(encoder, frame)
+			if err != nil {
+				f.Fatal(err)
+			}
+			batch = append(batch, b...)
 		}
-		again, err := tryEncode(encoder, frame)
-		if err != nil {
-			f.Fatal(err)
-		}
-		f.Add(append(first, again...))
+		f.Add(batch)
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		decoder := link.NewDecoder(0)

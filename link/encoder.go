@@ -2,8 +2,7 @@ package link
 
 import (
 	"encoding/binary"
-	"slices"
-	"sync/atomic"
+	"hash/maphash"
 
 	"google.golang.org/protobuf/encoding/protowire"
 )
@@ -13,6 +12,10 @@ const (
 	MaxRoutes = 512
 	// maxRoute is the maximum length of kind and method together in bytes. Longer pairs get no number.
 	maxRoute = 256
+	// routeBuckets is the number of lists into which an Encoder divides its routes.
+	routeBuckets = 64
+	// usualAddress is the size in bytes into which the fields of most addresses fit.
+	usualAddress = 96
 )
 
 // An Encoder writes the frames of one stream. A sender calls Encode, takes the lock that orders the frames of the
@@ -20,36 +23,10 @@ const (
 // a method contains the names. See Request.route in cajun.link.v1.
 type Encoder struct {
 	maxMessage int
-	ordered    bool
-	// numbers points to an immutable value, so that senders can read it without a lock.
-	numbers atomic.Pointer[numbers]
-}
 
-// route identifies a method by its kind and its name.
-type route struct{ kind, method string }
-
-// routeBuckets is the number of lists into which an Encoder divides its routes.
-const routeBuckets = 64
-
-// bucket returns the list of a route. It reads only a part of the names, because a map would cost a fifth of the encoding. The names
-// are those of a program, so few of them share a list.
-func (r route) bucket() uint {
-	hash := uint(len(r.kind)*7 + len(r.method))
-	if r.method != "" {
-		hash += uint(r.method[0])*3 + uint(r.method[len(r.method)-1])*11
-	}
-	return hash % routeBuckets
-}
-
-// numbers contains the numbers of routes.
-type numbers struct {
-	count   uint32
-	buckets [routeBuckets][]numbered
-}
-
-type numbered struct {
-	route
-	number uint32
+	// Only Append uses the tables. Each is nil if the stream does not have it.
+	routes    *sentRoutes
+	addresses *sentAddresses
 }
 
 // NewEncoder returns an Encoder for a receiver that accepts payloads of up to maxMessage bytes. 0 means
@@ -59,63 +36,100 @@ func NewEncoder(maxMessage int, ordered bool) *Encoder {
 	if maxMessage <= 0 {
 		maxMessage = DefaultMaxMessage
 	}
-	return &Encoder{maxMessage: maxMessage, ordered: ordered}
+	e := &Encoder{maxMessage: maxMessage}
+	if ordered {
+		e.routes = new(sentRoutes)
+	}
+	return e
 }
+
+// NumberAddresses makes an ordered Encoder assign numbers to the addresses of frequent requests, too. Call it before the first frame, and
+// only if the receiver has protocol 7 or a later one. See Request.address in cajun.link.v1.
+func (e *Encoder) NumberAddresses() { e.addresses = &sentAddresses{seed: maphash.MakeSeed()} }
 
 // Append assigns the ID of a frame, appends the frame to a cajun.link.v1.Batch, and returns the extended slice. The
 // argument encoded must be the result of Encode of the same Encoder for f. Calls of Append must not be concurrent, but
 // Encode may run at the same time.
 func (e *Encoder) Append(batch []byte, f *Frame, encoded *Encoded) []byte {
-	number := uint32(0)
-	if encoded.named && e.ordered {
-		number = e.define(route{f.Request.Kind, f.Request.Method})
+	head := appendUint(make([]byte, 0, usualAddress), frameID, f.AssignID())
+	if f.Request != nil {
+		head = e.appendAddress(head, f.Request)
 	}
-	id := f.AssignID()
-	size := sizeUint(id) + sizeUint(uint64(number)) + len(encoded.rest)
 	if len(encoded.payload) > 0 {
-		size += 1 + protowire.SizeBytes(len(encoded.payload))
+		head = appendTag(head, framePayload, protowire.BytesType)
+		head = binary.AppendUvarint(head, uint64(len(encoded.payload)))
 	}
+
 	batch = appendTag(batch, encoded.field, protowire.BytesType)
-	batch = binary.AppendUvarint(batch, uint64(size))
-	batch = appendUint(batch, frameID, id)
-	batch = appendBytes(batch, framePayload, encoded.payload)
-	batch = appendUint(batch, requestRoute, uint64(number))
+	batch = binary.AppendUvarint(batch, uint64(len(head)+len(encoded.payload)+len(encoded.rest)))
+	batch = append(batch, head...)
+	batch = append(batch, encoded.payload...)
 	return append(batch, encoded.rest...)
 }
 
-// number returns the number of a route, or 0.
-func (e *Encoder) number(r route) uint32 {
-	if known := e.numbers.Load(); known != nil {
-		for _, n := range known.buckets[r.bucket()] {
-			if n.route == r {
-				return n.number
-			}
+// appendAddress appends the address of a request in the shortest form that the receiver knows.
+func (e *Encoder) appendAddress(b []byte, r *Request) []byte {
+	if e.addresses != nil {
+		number, isKnown := e.addresses.number(r)
+		b = appendUint(b, requestAddress, number)
+		if isKnown {
+			return b
 		}
 	}
-	return 0
+
+	number, isKnown := e.routes.number(route{r.Kind, r.Method})
+	b = appendUint(b, requestRoute, number)
+	if !isKnown {
+		b = appendBytes(b, requestKind, r.Kind)
+		b = appendBytes(b, requestMethod, r.Method)
+	}
+	b = appendBytes(b, requestKey, r.Key)
+	b = appendUint(b, requestShard, uint64(r.Shard))
+	b = appendUint(b, requestEpoch, r.Epoch)
+	b = appendUint(b, requestLevel, uint64(r.Level))
+	return appendBool(b, requestOneWay, r.OneWay)
 }
 
-// define assigns a number to a route. It returns 0 if the route gets no number, or if it got one after the frame was
-// encoded.
-func (e *Encoder) define(r route) uint32 {
-	known := e.numbers.Load()
-	if known == nil {
-		known = new(numbers)
+// route identifies a method by its kind and its name.
+type route struct{ kind, method string }
+
+// hash reads only a part of the names, because a map would cost a fifth of the encoding. The names are those of a program, so few
+// of them have the same hash.
+func (r route) hash() uint {
+	hash := uint(len(r.kind)*7 + len(r.method))
+	if r.method != "" {
+		hash += uint(r.method[0])*3 + uint(r.method[len(r.method)-1])*11
 	}
-	if known.count == MaxRoutes || len(r.kind)+len(r.method) > maxRoute || e.number(r) != 0 {
-		return 0
-	}
-	changed := &numbers{known.count + 1, known.buckets}
-	bucket := &changed.buckets[r.bucket()]
-	*bucket = append(slices.Clip(*bucket), numbered{r, changed.count})
-	e.numbers.Store(changed)
-	return changed.count
+	return hash
 }
 
-// sizeUint returns the size of a field with a tag of one byte.
-func sizeUint(v uint64) int {
-	if v == 0 {
-		return 0
+// sentRoutes contains the numbers of routes.
+type sentRoutes struct {
+	count   uint64
+	buckets [routeBuckets][]sentRoute
+}
+
+type sentRoute struct {
+	route
+	number uint64
+}
+
+// number returns the number of a route, or 0. If isKnown is false, the request must contain the names. t may be nil.
+func (t *sentRoutes) number(r route) (number uint64, isKnown bool) {
+	if t == nil {
+		return 0, false
 	}
-	return 1 + protowire.SizeVarint(v)
+	bucket := &t.buckets[r.hash()%routeBuckets]
+	for _, known := range *bucket {
+		if known.route == r {
+			return known.number, true
+		}
+	}
+
+	if r == (route{}) || t.count == MaxRoutes || len(r.kind)+len(r.method) > maxRoute {
+		return 0, false
+	}
+	t.count++
+	*bucket = append(*bucket, sentRoute{r, t.count})
+	return t.count, false
 }

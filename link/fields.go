@@ -24,7 +24,7 @@ type fields struct {
 	err   error
 }
 
-// next reads a whole field. Most tags, numbers and lengths have one byte.
+// next reads a whole field. Known tags have one or two bytes, and most numbers and lengths one.
 func (in *fields) next() bool {
 	if in.end >= len(in.data) || in.err != nil {
 		return false
@@ -32,11 +32,16 @@ func (in *fields) next() bool {
 	b := in.data
 	at := in.end
 
-	if tag := b[at]; tag >= 1<<3 && tag < 0x80 {
+	switch tag := b[at]; {
+	case tag >= 1<<3 && tag < 0x80:
 		in.num = protowire.Number(tag >> 3)
 		in.typ = protowire.Type(tag & 7)
 		at++
-	} else {
+	case tag >= 0x80 && at+1 < len(b) && b[at+1] > 0 && b[at+1] < 0x80:
+		in.num = protowire.Number(tag>>3&0xf) | protowire.Number(b[at+1])<<4
+		in.typ = protowire.Type(tag & 7)
+		at += 2
+	default:
 		at += in.longTag(b[at:])
 		if in.err != nil {
 			return false

@@ -6,14 +6,15 @@ import (
 	"testing"
 )
 
-// content returns the encoded request of a frame without its ID.
+// content returns the encoded request of a frame without its ID and its payload.
 func content(t *testing.T, f *Frame) []byte {
 	t.Helper()
-	e, err := NewEncoder(0, false).Encode(nil, f)
+	encoder := NewEncoder(0, false)
+	e, err := encoder.Encode(nil, f)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return e.rest
+	return encoder.appendAddress(e.rest, f.Request)
 }
 
 func TestInternerIsBounded(t *testing.T) {

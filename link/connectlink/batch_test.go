@@ -44,8 +44,8 @@ func TestRoomGoesByTurns(t *testing.T) {
 		}
 		impatient, giveUp := context.WithCancel(t.Context())
 		add(t.Context(), 500)
-		add(impatient, 900)
-		add(t.Context(), 901)
+		add(impatient, 700)
+		add(t.Context(), 701)
 		add(t.Context(), 10)
 		add(t.Context(), 11)
 		check("a frame that does not fit waits, and so do those behind it", 500)
@@ -54,13 +54,13 @@ func TestRoomGoesByTurns(t *testing.T) {
 		if _, ok := o.take(nil); !ok {
 			t.Fatal("nothing to take")
 		}
-		check("the large one and what fits beside it", 500, 901, 10, 11)
+		check("the large one and what fits beside it", 500, 701, 10, 11)
 		add(t.Context(), 5*limit)
 		add(t.Context(), 12)
 		o.take(nil)
-		check("one above the limit has a batch for itself", 500, 901, 10, 11, 5*limit)
+		check("one above the limit has a batch for itself", 500, 701, 10, 11, 5*limit)
 		o.take(nil)
-		check("after it", 500, 901, 10, 11, 5*limit, 12)
+		check("after it", 500, 701, 10, 11, 5*limit, 12)
 		add(t.Context(), 5*limit)
 		o.close(true)
 		all.Wait()
