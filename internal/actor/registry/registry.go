@@ -134,7 +134,7 @@ func (r *Registry[Root, Lock]) Decide(id transaction.ID, d transaction.Decision)
 	}
 	locks = m.locks
 	called = m.called
-	*m = membership[Root, Lock]{decision: &d}
+	*m = membership[Root, Lock]{decision: new(d)}
 	return locks, called
 }
 

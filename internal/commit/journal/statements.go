@@ -36,7 +36,7 @@ func (e *entry) has(transaction uint64) bool {
 func (j *Journal) splitAt(refused *state.StatementError, batch []*entry) []*entry {
 	i := slices.IndexFunc(batch, func(e *entry) bool { return e.has(refused.Transaction) })
 	if i >= 0 && !refused.Shared {
-		batch[i].done <- refused
+		batch[i].finish(refused)
 		j.writeBatch(batch[:i])
 		return batch[i+1:]
 	}
