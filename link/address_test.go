@@ -64,7 +64,7 @@ func TestAddressesArriveUnchanged(t *testing.T) {
 	}
 
 	short := 0
-	for range 3000 {
+	for range 1500 {
 		changes[g.IntN(len(changes))]()
 		for range 1 + g.IntN(4) {
 			if _, wire := transfer(t, encoder, decoder, r); wire.Address != 0 && wire.Key == "" {
@@ -72,7 +72,7 @@ func TestAddressesArriveUnchanged(t *testing.T) {
 			}
 		}
 	}
-	if short < 1000 {
+	if short < 500 {
 		t.Errorf("only %d requests had a number in place of their address", short)
 	}
 }

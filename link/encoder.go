@@ -44,7 +44,7 @@ func NewEncoder(maxMessage int, ordered bool) *Encoder {
 }
 
 // NumberAddresses makes an ordered Encoder assign numbers to the addresses of frequent requests, too. Call it before the first frame, and
-// only if the receiver has protocol 7 or a later one. See Request.address in cajun.link.v1.
+// only if the protocol of the receiver has them. See Request.address in cajun.link.v1.
 func (e *Encoder) NumberAddresses() { e.addresses = &sentAddresses{seed: maphash.MakeSeed()} }
 
 // Append assigns the ID of a frame, appends the frame to a cajun.link.v1.Batch, and returns the extended slice. The

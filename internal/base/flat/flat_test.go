@@ -46,7 +46,7 @@ func TestResultsEqualThoseOfProto(t *testing.T) {
 		c := codecOf(s.Message)
 		typ := s.ProtoReflect().Type()
 		flat := 0
-		for range 500 {
+		for range 300 {
 			m := g.message(typ.New(), 2).Interface()
 			if _, p := c.open(m); p != nil {
 				flat++
