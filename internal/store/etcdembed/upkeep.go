@@ -51,8 +51,8 @@ type upkeep struct {
 	written   sleep.Bell
 	// requested is the sum of the sizes of the requests that may have written.
 	requested atomic.Int64
-	// compacted is the smallest size of the data since the latest compaction.
-	compacted int64
+	// compacted is the smallest size of the data since the latest compaction, without the younger bytes that this had to leave.
+	compacted, younger int64
 	// keepsSize is true after a defragmentation has failed. Each attempt stops all requests, so the next one waits for the next start.
 	keepsSize bool
 }
@@ -164,7 +164,7 @@ func (u *upkeep) run(ctx context.Context) {
 // the file keeps the room that usual writes fill between two compactions.
 func (u *upkeep) shrink(ctx context.Context) {
 	db := u.server.Backend()
-	u.compacted = min(u.compacted, db.SizeInUse())
+	u.compacted = min(u.compacted, max(db.SizeInUse()-u.younger, 0)) // the size falls late if a reader holds freed pages
 	if db.SizeInUse() > 2*u.compacted+slack {
 		requested := u.requested.Load()
 		revision := u.server.KV().Rev()
@@ -173,12 +173,12 @@ func (u *upkeep) shrink(ctx context.Context) {
 		if !sleep.For(ctx, readerGrace) || u.readsPast.Load() {
 			return // etcd's own compaction follows within two minutes
 		}
-		younger := max(db.SizeInUse()-before, 0)
+		grown := max(db.SizeInUse()-before, 0)
 		if err := u.compact(ctx, revision); err != nil && ctx.Err() == nil {
 			u.log.Warn("old revisions stay in the folder until the next attempt", "error", err)
 		}
 		// Younger revisions may be waste, too. The size does not show those that have come during the compaction, but the requests do.
-		u.compacted = max(u.compacted-max(younger, u.requested.Load()-requested), 0)
+		u.younger = max(grown, u.requested.Load()-requested)
 	}
 	if ctx.Err() == nil && db.Size() > 4*db.SizeInUse()+32*slack {
 		u.defragment()

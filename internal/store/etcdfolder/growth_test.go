@@ -15,6 +15,7 @@ import (
 	"testing"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
@@ -43,7 +44,8 @@ func overwrite(ctx context.Context, kv clientv3.KV, times int) (err error) {
 // megabytes returns the size of the database, and that of the other files.
 func megabytes(t *testing.T, f *Folder, dir string) (database, others int64) {
 	t.Helper()
-	status, err := f.Client.Status(t.Context(), "folder")
+	// Client.Status would open a connection, whose buffers stay in the heap for seconds.
+	status, err := pb.NewMaintenanceClient(f.Client.ActiveConnection()).Status(t.Context(), new(pb.StatusRequest))
 	if err != nil {
 		t.Fatal(err)
 	}
