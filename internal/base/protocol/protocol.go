@@ -7,7 +7,8 @@
 //
 // A node asks the field Protocol of another member.Member before it sends something that is new in this version. The stores have no such
 // check, because a node of the release before may join at any time, for example when an upgrade is undone. So release the code that reads a
-// new form of a stored record first, and write it in the next release.
+// new form of a stored record first, and write it in the next release. The exception is the packs of package journal, which outlast their
+// owner only after a crash, and which the release before refuses.
 package protocol
 
 import "fmt"

@@ -47,7 +47,7 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 		return c, err
 	}
 	count := func(prefix string) int { return len(rowsWith(stored.Rows, prefix)) }
-	c.Timers, c.Processes, c.IsUnfinished = count(timerRow), count(processRow), count(unfinishedRow) > 0
+	c.Timers, c.Processes, c.IsUnfinished = count(timerRow), count(processRow)+len(packedRows(stored.Rows, processRow)), count(unfinishedRow) > 0
 	c.Messages = count(inboxRow) + count(outboxRow) + count(unfinishedRow)
 	var queued items
 	for _, row := range slices.Concat(rowsWith(stored.Rows, queueRow), rowsWith(stored.Rows, frontRow)) {
@@ -174,25 +174,13 @@ type Task struct {
 func ReadTasks(ctx context.Context, store state.Store, a state.Actor, stored state.Snapshot, from string) iter.Seq2[Task, error] {
 	return func(yield func(Task, error) bool) {
 		for _, sort := range []TaskSort{DeadLetter, EndedProcess, Received, Sent, Process, Step, Timer, Queued} {
-			rows := rowsWith(stored.Rows, string(sort))
-			span := state.PrefixSpan(string(sort))
-			read := source(func(context.Context, state.RowQuery) (state.RowPage, error) { return state.RowPage{Rows: rows}, nil })
-			if len(rows) >= FirstRows && isInArchive(string(sort)) {
-				read = sourceOf(store, a)
-			}
-			span.From = max(span.From, from)
-			for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{span}, Limit: archivePage}) {
+			for row, err := range (Unowned{Store: store, ID: a, Stored: stored}).rowsFrom(ctx, string(sort), from) {
 				if err != nil {
 					yield(Task{}, err)
 					return
 				}
-				for _, row := range page.Rows {
-					if row.Name < from {
-						continue
-					}
-					if t := taskIn(sort, row); !isDropped(stored, t) && !yield(t, nil) {
-						return
-					}
+				if t := taskIn(sort, row); !isDropped(stored, t) && !yield(t, nil) {
+					return
 				}
 			}
 		}

@@ -49,7 +49,7 @@ type Unowned struct {
 // CheckRows refuses an actor with rows that the other methods would pass over, apart from its hold and the replies to its callers.
 func (u Unowned) CheckRows() error {
 	known := []string{outboxRow, inboxRow, deadRow, timerRow, processRow, stepRow, pastRow, queueRow, frontRow, holdRow, callerRow, keyRow,
-		StateRow, collection.HeaderRow}
+		packRow, StateRow, collection.HeaderRow}
 	for _, row := range u.Stored.Rows {
 		switch prefix := row.Name[:min(2, len(row.Name))]; {
 		case row.Name == unfinishedRow:
@@ -67,7 +67,37 @@ func (u Unowned) CheckRows() error {
 
 // rows returns the rows whose names begin with a prefix of two bytes or more.
 func (u Unowned) rows(ctx context.Context, prefix string) iter.Seq2[state.Row, error] {
+	return u.rowsFrom(ctx, prefix, "")
+}
+
+// rowsFrom is rows from a name on. The rows in packs come in their places, as if they were stored there.
+func (u Unowned) rowsFrom(ctx context.Context, prefix, from string) iter.Seq2[state.Row, error] {
 	return func(yield func(state.Row, error) bool) {
+		packed := slices.DeleteFunc(packedRows(u.Stored.Rows, prefix), func(row state.Row) bool { return row.Name < from })
+		for row, err := range u.ownRows(ctx, prefix, from) {
+			// A later page has the same name if the process was unpacked meanwhile.
+			for ; len(packed) > 0 && packed[0].Name <= row.Name; packed = packed[1:] {
+				if packed[0].Name != row.Name && !yield(packed[0], nil) {
+					return
+				}
+			}
+			if !yield(row, err) || err != nil {
+				return
+			}
+		}
+		for _, row := range packed {
+			if !yield(row, nil) {
+				return
+			}
+		}
+	}
+}
+
+// ownRows is rowsFrom without the rows in packs.
+func (u Unowned) ownRows(ctx context.Context, prefix, from string) iter.Seq2[state.Row, error] {
+	return func(yield func(state.Row, error) bool) {
+		span := state.PrefixSpan(prefix)
+		span.From = max(span.From, from)
 		sort := prefix[:2]
 		read := source(func(context.Context, state.RowQuery) (state.RowPage, error) {
 			return state.RowPage{Rows: rowsWith(u.Stored.Rows, prefix)}, nil
@@ -75,13 +105,13 @@ func (u Unowned) rows(ctx context.Context, prefix string) iter.Seq2[state.Row, e
 		if len(rowsWith(u.Stored.Rows, sort)) >= FirstRows && (isInArchive(sort) || sort == keyRow) {
 			read = sourceOf(u.Store, u.ID)
 		}
-		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{state.PrefixSpan(prefix)}, Limit: archivePage}) {
+		for page, err := range read.pages(ctx, state.RowQuery{Spans: []state.Span{span}, Limit: archivePage}) {
 			if err != nil {
 				yield(state.Row{}, err)
 				return
 			}
 			for _, row := range page.Rows {
-				if !yield(row, nil) {
+				if row.Name >= from && !yield(row, nil) {
 					return
 				}
 			}

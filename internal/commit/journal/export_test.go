@@ -23,13 +23,13 @@ type Delta struct {
 	Sweep                              *Sweep
 	UseReserve, Unused, Clear, Deletes bool
 	Statements                         []state.Statement
-	Alone                              bool
+	Alone, Unpacks                     bool
 }
 
 // Write returns the same change as a Write.
 func (t Delta) Write() Write {
 	w := Write{Cause: ByHandler, Call: t.Call, Method: t.Method, Watermark: t.Watermark, Open: t.Open, Reply: t.Reply, With: t.With,
-		Others: t.Others, Reads: t.Reads, Changes: t.Changes, Sweep: t.Sweep, UseReserve: t.UseReserve, Alone: t.Alone,
+		Others: t.Others, Reads: t.Reads, Changes: t.Changes, Sweep: t.Sweep, UseReserve: t.UseReserve, Alone: t.Alone, Unpacks: t.Unpacks,
 		Statements: t.Statements, clears: t.Clear, deletes: t.Deletes}
 	w.SetState(t.State)
 	if t.Unused {

@@ -26,6 +26,7 @@ const (
 	callerRow     = "c/" // + session: the calls of one session
 	keyRow        = "k/" // + the result of keyName: one call with an idempotency key
 	unfinishedRow = "n/" // a turn that must run again, see format1.go
+	packRow       = "l/" // + sequence of the first one: the rows of some young processes, see pack.go
 	// StateRow is the name of the row with a large state. The SQL views of package pgstate read it, too.
 	StateRow = "v/"
 )

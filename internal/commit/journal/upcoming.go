@@ -57,7 +57,7 @@ func ReadCopy(ctx context.Context, store state.Store, a state.Actor) (*Copy, err
 		return nil, err
 	}
 	c := &Copy{actor: a, version: snapshot.Version, headers: make(map[string]collection.Headers)}
-	return c, c.put(snapshot.Rows)
+	return c, c.put(append(packedRows(snapshot.Rows, ""), snapshot.Rows...))
 }
 
 func (c *Copy) put(rows []state.Row) error {
@@ -79,6 +79,10 @@ func (c *Copy) put(rows []state.Row) error {
 func (c *Copy) Follow(commit *state.Commit) bool {
 	if commit.Check {
 		return true
+	}
+	changesPack := slices.ContainsFunc(commit.Delete, isPack) || slices.ContainsFunc(commit.Put, func(row state.Row) bool { return isPack(row.Name) })
+	if changesPack {
+		return false
 	}
 	// Steps have no times of their own.
 	isOther := func(prefix string) bool { return !removesSteps(prefix) }

@@ -75,7 +75,7 @@ func (s *starts) start(number uint64, element *statev1.StoredTask) (_ journal.Ch
 		return journal.Change{}, false
 	}
 	row := s.starter.ProcessOf(element)
-	change := journal.PutProcess(number, row).Measured()
+	change := journal.StartJob(number, row).Measured()
 	if row == nil || change.Size() > maxStartBytes {
 		s.hasEnded = true
 		return journal.Change{}, false

@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
@@ -28,8 +29,9 @@ const commitTime = 10 * time.Millisecond
 
 // rowStore knows which rows it has, and lets commits fail.
 type rowStore struct {
-	mu      sync.Mutex
-	rows    map[string]bool
+	mu sync.Mutex
+	// rows has the names that each row stands for. Only a pack has several.
+	rows    map[string][]string
 	commits int
 	// fault returns the error of a commit, and whether it is stored all the same. It may be nil.
 	fault func(number int, c state.Commit) (isStored bool, _ error)
@@ -61,10 +63,18 @@ func (s *rowStore) commit(ctx context.Context, commits []state.Commit, next stat
 			delete(s.rows, name)
 		}
 		for _, row := range c.Put {
-			s.rows[row.Name] = true
+			s.rows[row.Name] = namesIn(ctx, row)
 		}
 	}
 	return fault
+}
+
+// namesIn returns the names of the tasks in a row.
+func namesIn(ctx context.Context, row state.Row) (names []string) {
+	for task := range journal.ReadTasks(ctx, nil, state.Actor{}, state.Snapshot{Rows: []state.Row{row}}, "") {
+		names = append(names, task.Row)
+	}
+	return names
 }
 
 // setFault sets the fault, and counts commits from 1 again.
@@ -79,9 +89,11 @@ func (s *rowStore) setFault(fault func(int, state.Commit) (bool, error)) {
 func (s *rowStore) count(prefix, suffix string) (n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	for name := range s.rows {
-		if strings.HasPrefix(name, prefix) && strings.HasSuffix(name, suffix) {
-			n++
+	for _, names := range s.rows {
+		for _, name := range names {
+			if strings.HasPrefix(name, prefix) && strings.HasSuffix(name, suffix) {
+				n++
+			}
 		}
 	}
 	return n
@@ -103,7 +115,7 @@ type factory struct {
 // inFactory runs a test whose jobs have this code. Their method has a queue, unless atOnce is 0.
 func inFactory(t *testing.T, atOnce int, job func(f *factory, p *process, n int) error, test func(f *factory)) {
 	bubble.Test(t, func(t *testing.T) {
-		f := &factory{t: t, store: &rowStore{rows: make(map[string]bool)}, attempts: make(map[string]int)}
+		f := &factory{t: t, store: &rowStore{rows: make(map[string][]string)}, attempts: make(map[string]int)}
 		options := cajun.MethodOptions{Version: 1, OldestVersion: 1}
 		if atOnce > 0 {
 			options.Queue = &cajun.QueueOptions{AtOnce: atOnce}

@@ -21,7 +21,7 @@ import (
 const (
 	// present takes the place of a version for the code of this checkout.
 	present = "present"
-	// program, starter, renamer, alone, plain, notes, courier and throttle are the main packages of this folder.
+	// program, starter, renamer, alone, plain, notes, courier, throttle and mailer are the main packages of this folder.
 	program, starter = "internal/test/released/update/program", "internal/test/released/update/starter"
 	renamer          = "internal/test/released/update/renamer"
 	alone            = "internal/test/released/update/alone"
@@ -29,11 +29,12 @@ const (
 	notes            = "internal/test/released/update/notes"
 	courier          = "internal/test/released/update/courier"
 	throttle         = "internal/test/released/update/throttle"
+	mailer           = "internal/test/released/update/mailer"
 )
 
 // sources are the folders that a release gets from this checkout. It keeps its own folders testdata, because generated code compiles
 // only with the Cajun of its generator.
-var sources = []string{program, starter, renamer, alone, plain, notes, courier, throttle, "internal/test/released/forum"}
+var sources = []string{program, starter, renamer, alone, plain, notes, courier, throttle, mailer, "internal/test/released/forum"}
 
 // builds has the binaries of one test run.
 var builds struct {
