@@ -50,7 +50,7 @@ func (*LockedError) Error() string { return "locked" }
 // restored returns the error of a step that has failed with a cause, with its run and its log.
 func restored(cause error) (*Run, *bytes.Buffer, error) {
 	log := new(bytes.Buffer)
-	r := &Run{Closed: make(chan struct{}), Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
+	r := &Run{Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
 		Process: &Process{Processes: New(Config{Logger: slog.New(slog.NewTextHandler(log, nil))})}}
 	return r, log, r.ErrorOf(nil, "a", &statev1.Step{Failure: storedFailure(cause)})
 }

@@ -29,7 +29,7 @@ type driver struct {
 	waits    map[string]*Step
 	mustPoll bool
 	// changed and retried are Run.Changed and Run.Retried when the driver has last looked at them.
-	changed <-chan struct{}
+	changed uint64
 	retried int64
 	// isAdmitted is true if the queue allows first attempts.
 	isAdmitted bool
@@ -52,8 +52,7 @@ func newDriver(r *Run, version uint32, steps map[string]*statev1.Step) *driver {
 	if steps == nil {
 		steps = make(map[string]*statev1.Step)
 	}
-	return &driver{Run: r, version: version, log: log{rows: steps}, stored: headerOf(r.Row), waits: make(map[string]*Step),
-		open: make(map[string]*Step)}
+	return &driver{Run: r, version: version, log: log{rows: steps}, stored: headerOf(r.Row), open: make(map[string]*Step)}
 }
 
 // Execute runs the code, and returns why the run has ended: ErrDone, ErrWaits, ErrYields, ErrStopped, ErrAgain, a pause, a stop, or a failure.
@@ -89,7 +88,7 @@ func (d *driver) advance() error {
 	if err := d.collect(); err != nil {
 		return err
 	}
-	isCancelled := d.Cancellation.Err() != nil && d.pass.MayCancel()
+	isCancelled := d.isCodeCancelled.Load() && d.pass.MayCancel()
 
 	switch {
 	case len(d.looks) > 0 && !isCancelled: // a condition that holds already comes before a time limit
@@ -284,13 +283,6 @@ func (d *driver) block() error {
 		defer timer.Stop()
 		over = timer.C
 	}
-	var cancelled, draining <-chan struct{}
-	if d.pass.MayCancel() {
-		cancelled = d.Cancellation.Done()
-	}
-	if !d.Process.IsDraining() {
-		draining = d.Process.Draining()
-	}
 
 	d.setBlocked(true)
 	defer d.setBlocked(false)
@@ -298,9 +290,6 @@ func (d *driver) block() error {
 	case <-over:
 		return end
 	case <-d.Nudged:
-	case <-d.changed:
-	case <-cancelled:
-	case <-draining:
 	case <-d.Context.Done():
 	}
 	return nil

@@ -243,7 +243,7 @@ func (d *driver) beginCall(s *Step) {
 	invariant.Check(!d.hasUnstored(), "no attempt begins before its entry is stored")
 	outer := d.RootContext
 	if s.isCompensation {
-		outer = d.CodeContext
+		outer = d.CodeContext()
 	}
 	s.ctx, s.cancel = context.WithCancelCause(outer)
 	s.stage = running

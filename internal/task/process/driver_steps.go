@@ -66,7 +66,7 @@ func (s *Step) Context() context.Context { return s.ctx }
 
 // IsLost reports whether the branch is cancelled. It knows of the cancellation of the process before the script does.
 func (s *Step) IsLost() bool {
-	isCancelled := !s.isCompensation && s.Run.Cancellation.Err() != nil
+	isCancelled := !s.isCompensation && s.Run.isCodeCancelled.Load()
 	return (s.isLost.Load() || isCancelled) && !s.isShielded.Load()
 }
 
@@ -90,7 +90,7 @@ func newStep(r *Run, of *script.Step) *Step {
 	s := &Step{Run: r, Name: of.Name, Kind: of.Row.GetKind(), Options: w.options, ResultType: w.result.Type, Row: of.Row,
 		progress: progress{of: of, isCompensation: of.Row.GetIsCompensation(), ctx: r.RootContext}}
 	if s.isCompensation {
-		s.ctx = r.CodeContext
+		s.ctx = r.CodeContext()
 	}
 	return s
 }
@@ -183,6 +183,9 @@ func (d *driver) takeChanged() {
 
 func (d *driver) add(s *Step) {
 	if s.Kind == statev1.Step_KIND_WAIT {
+		if d.waits == nil {
+			d.waits = make(map[string]*Step)
+		}
 		d.waits[s.Name] = s
 	}
 	d.Mu.Lock()

@@ -30,7 +30,7 @@ func (d *driver) closeOrPark() (misuse error) {
 
 // park takes the place of close for a pass with open Waits.
 func (d *driver) park(code *pass) {
-	code.endWatch()
+	code.StopWith(nil)
 	code.released = make(chan struct{})
 	d.parked = append(d.parked, code)
 

@@ -1,7 +1,6 @@
 package process
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -31,9 +30,8 @@ type pass struct {
 	hasLog bool
 	// reply is that of the method.
 	reply proto.Message
-	// watchdog and endWatch abandon code that does not come to a step.
+	// watchdog abandons code that does not come to a step.
 	watchdog *time.Timer
-	endWatch func() bool
 	// released is closed when parked code may end.
 	released chan struct{}
 }
@@ -43,9 +41,7 @@ func newPass(r *Run, version uint32, l *log) *pass {
 	p := &pass{log: l, hasLog: journal.HasLog(r.Row)}
 	p.Script = script.New(p)
 	p.branch = Branch{run: r, script: p.Script, version: version}
-	p.endWatch = context.AfterFunc(r.Context, func() {
-		time.AfterFunc(closeTime, func() { p.Abandon(ErrStopped) })
-	})
+	p.StopWith(r.Context.Done())
 	return p
 }
 
@@ -68,7 +64,6 @@ func (p *pass) replay() error {
 
 // close ends the goroutines of the code. It returns the misuse of a deferred function that has begun a step meanwhile, or nil.
 func (p *pass) close() error {
-	defer p.endWatch()
 	if name := p.Close(); name != "" {
 		return script.DeferredStep(name)
 	}
@@ -141,6 +136,9 @@ func (p *pass) Watch(codeRuns bool) {
 		})
 	}
 }
+
+// Stopped implements script.Host.
+func (p *pass) Stopped() { time.AfterFunc(closeTime, func() { p.Abandon(ErrStopped) }) }
 
 // Panicked implements script.Host.
 func (p *pass) Panicked(cause any) error { return p.branch.run.Panicked(cause) }

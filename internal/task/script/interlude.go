@@ -14,6 +14,9 @@ type Interlude struct {
 // SetInterlude replaces the interlude.
 func (x *Script) SetInterlude(i Interlude) { x.interlude = i }
 
+// StopWith sets the channel whose closing leads to Host.Stopped. It may be nil.
+func (x *Script) StopWith(stop <-chan struct{}) { x.stop = stop }
+
 // awaitRequest returns the next request of the branch that runs, or false if the script is abandoned.
 func (x *Script) awaitRequest() (request, bool) {
 	for {
@@ -22,6 +25,10 @@ func (x *Script) awaitRequest() (request, bool) {
 			return r, true
 		case <-x.abandoned:
 			return request{}, false
+		case <-x.stop:
+			x.stop = nil
+			x.host.Stopped()
+			continue
 		case <-x.interlude.Due:
 		case <-x.interlude.Urgent:
 		}

@@ -40,6 +40,8 @@ func (p *play) LastCompensation() Code            { return p.last }
 func (p *play) Panicked(cause any) error          { return fmt.Errorf("panic: %v", cause) }
 func (p *play) Refused(error)                     {}
 
+func (p *play) Stopped() {}
+
 func (p *play) Watch(codeRuns bool) {
 	if p.onWatch != nil {
 		p.onWatch(codeRuns)
