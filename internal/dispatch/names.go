@@ -18,9 +18,12 @@ type chosenName struct {
 
 // chooseName sets the name by which the next attempt calls a method with aliases.
 func (rt *router) chooseName(o *outgoing) {
-	if len(o.Method.Aliases) == 0 || o.target == nil {
-		return
+	if len(o.Method.Aliases) > 0 && o.target != nil {
+		rt.chooseAlias(o)
 	}
+}
+
+func (rt *router) chooseAlias(o *outgoing) {
 	members := rt.View.Snapshot()
 	chosen := o.target.name.Load()
 	if chosen == nil || chosen.generation != members.Generation() {

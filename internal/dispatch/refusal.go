@@ -51,20 +51,31 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 		o.chooseDeadline(end)
 	}
 
-	r, _ := d.route(o)
-	isRemote := r.peer != nil && r.hasMethod
-	switch {
-	case r.local != nil:
-		fail = r.local.Refusal(&o.Call, false)
-	case isRemote && o.isThrottled() && o.target.throttles.any.Load():
-		fail = o.target.throttles.check(r.to.Session, o.timeout(), 0)
-		if fail != nil {
-			d.Actors.NoteRefusal()
-		}
+	if shard := d.localShard(o); shard != nil {
+		fail = shard.Refusal(&o.Call, false)
+	} else {
+		fail = d.throttle(o)
 	}
 
 	if fail != nil && d.Metrics != nil {
 		o.target.metrics.Failed(fail.Code, fail.Outcome)
+	}
+	return fail
+}
+
+// throttle returns the failure with which the throttle of another node would refuse a call, or nil.
+func (d *Dispatcher) throttle(o *outgoing) *rpc.Failure {
+	if !o.isThrottled() || !o.target.throttles.any.Load() {
+		return nil
+	}
+	r, _ := d.route(o)
+	if r == nil || r.peer == nil || !r.hasMethod {
+		return nil
+	}
+
+	fail := o.target.throttles.check(r.to.Session, o.timeout(), 0)
+	if fail != nil {
+		d.Actors.NoteRefusal()
 	}
 	return fail
 }

@@ -46,7 +46,7 @@ func (d *Dispatcher) sendOpening(ctx context.Context, o *outgoing) *rpc.Failure 
 		o.events.Close() // an interceptor repeats the call
 	}
 	o.events = stream.NewReader(o.openCtx, d.Context, o.Method)
-	fail := d.callWithRetries(ctx, o).Fail
+	fail := d.callWithRetries(ctx, o)
 	if fail == nil && !o.events.IsOpen() {
 		fail = rpc.Refuse(connect.CodeUnimplemented,
 			"the actor's node returned one reply to %s instead of a stream: it runs another version of the service", o.Method.Path())
