@@ -72,9 +72,9 @@ func (u *untoldFailures) take(id workID) *rpc.Failure {
 // attemptFailure returns the failure of stored work whose code had this guard, and was abandoned with fail.
 func (g *guard) attemptFailure(fail *rpc.Failure) *rpc.Failure {
 	if g.isAbandonedByOperator() {
-		return rpc.AbandonedForGood("given up, because an operator has passivated the actor: " + fail.Message)
+		return rpc.Because(rpc.GivenUp, "given up, because an operator has passivated the actor: %s", fail.Message)
 	}
-	return rpc.AbandonedAttempt(fail.Message)
+	return rpc.Because(rpc.Hung, "%s", fail.Message)
 }
 
 // abandonedAttempt is attemptFailure for the turn of stored work. The result for a message only asks for the next repeat.
@@ -129,7 +129,7 @@ func (a *processActor) earlierAbandonment(condition process.CodeID) error {
 	}
 
 	fail := untold.take(id)
-	if fail != nil && fail.IsAbandonedForGood() {
+	if fail != nil && fail.Reason == rpc.GivenUp {
 		return process.Mistake("%w", fail.Err())
 	}
 	return fail.Err()

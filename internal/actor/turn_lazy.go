@@ -14,7 +14,7 @@ import (
 // need none of that. The engine reads a Turn through the methods here, so that it creates none itself.
 
 // unusedTurn is in call.used if the handler has returned before anything has needed the Turn. It is immutable.
-var unusedTurn = new(Turn)
+var unusedTurn = &Turn{}
 
 // turn returns the Turn of the call, which it creates if necessary. Any goroutine may call it at any time.
 func (c *call) turn() *Turn {

@@ -197,13 +197,7 @@ func failureIn(status *statev1.ProcessStatus, m *rpc.Method) *rpc.Failure {
 	if stored == nil {
 		return nil
 	}
-
-	fail := &rpc.Failure{Code: connect.Code(stored.GetCode()), Message: stored.GetMessage(), InternalText: stored.GetInternalText(),
-		Outcome: guarantee.Answered, Final: true}
-	for _, d := range stored.GetDetails() {
-		fail.Details = append(fail.Details, &connect.ErrorDetail{Type: d.GetType(), Value: d.GetValue()})
-	}
-	return fail
+	return rpc.StoredFailure(stored, guarantee.Answered)
 }
 
 // replyIn returns the reply of a completed process.

@@ -44,7 +44,7 @@ func (d *Dispatcher) Refusal(ctx context.Context, a Arrival) (fail *rpc.Failure)
 	o.Method = a.Method
 	o.Key = a.Key
 	o.Request = a.Method.Request().New().Interface()
-	if invalid := d.prepare(ctx, o); invalid != nil && !invalid.Interrupted { // in a flood, many clients have left already
+	if invalid := d.prepare(ctx, o); invalid != nil && invalid.Reason != rpc.CallerLeft { // in a flood, many clients have left already
 		return nil // the call itself reports that
 	}
 	if end := o.Began.Add(a.Timeout); a.Timeout > 0 && (o.OwnDeadline || end.Before(o.Deadline)) {

@@ -249,7 +249,7 @@ func (f *feed) nextResult(ctx context.Context, wait *stampWait) (*Update, transa
 		switch {
 		case r.Fail == nil:
 			return u, r.Seen
-		case r.Fail.Rerun() == rpc.Conflict:
+		case r.Fail.Reason == rpc.Conflict:
 			spoiled++
 			sleep.For(ctx, r.Fail.Pause())
 		case eval.Locks && time.Since(began) >= lockLimit && lockLimit < maxLock:

@@ -39,7 +39,7 @@ func (c *watchCounts) add(eval actor.Evaluation, r actor.WatchResult) {
 	switch {
 	case r.Fail == nil:
 		c.counted.Add(1)
-	case r.Fail.Rerun() == rpc.Conflict:
+	case r.Fail.Reason == rpc.Conflict:
 		c.spoiled.Add(1)
 	default:
 		c.failed.Add(1)

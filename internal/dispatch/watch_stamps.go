@@ -7,7 +7,6 @@ import (
 	"sync"
 	"time"
 
-	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
@@ -71,7 +70,7 @@ func (d *Dispatcher) checkStamps(ctx context.Context, stamps []transaction.Stamp
 			return rpc.Unavailable("%s", c.fail.Message).WithCause(errStampEnded) // a reused reply may be from a node that is gone
 		}
 		if _, hasEnded := slices.BinarySearch(c.ended, s.Number); hasEnded {
-			return rpc.Refuse(connect.CodeAborted, "%v", errStampEnded).WithCause(errStampEnded)
+			return rpc.Because(rpc.Conflict, "%v", errStampEnded).WithCause(errStampEnded)
 		}
 	}
 	return nil

@@ -121,7 +121,7 @@ func (p *Peer) awaitRoom(ctx context.Context, c *rpc.Call) *rpc.Failure {
 		return p.unsent(rpc.CauseOf(ctx))
 	case !mono.Now().Before(c.Deadline):
 		return p.unsent(context.DeadlineExceeded)
-	case fail.Outcome == guarantee.NotExecuted && !fail.Interrupted:
+	case fail.Outcome == guarantee.NotExecuted && fail.Reason != rpc.CallerLeft:
 		return fail
 	}
 	return rpc.Unavailable("node %s has not answered whether it has room for the call", p.name())

@@ -39,7 +39,7 @@ func TestWaitsEndAtDeadline(t *testing.T) {
 			w.Number()
 			go func() {
 				err := w.Wait(context.Background(), rpc.NoTimeout)
-				if err != nil || w.Result.Fail == nil || !w.Result.Fail.Interrupted {
+				if err != nil || w.Result.Fail == nil || w.Result.Fail.Reason != rpc.CallerLeft {
 					t.Errorf("the wait ended with %v, %+v", err, w.Result)
 				}
 				ends <- end{want, time.Since(began)}

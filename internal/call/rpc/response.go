@@ -5,10 +5,12 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/link"
 )
 
-// This file is the codec of failures for the link.
+// This file is the codec of failures for the link and for the store.
 
 // FillFailure writes a failure into a response.
 func FillFailure(to *link.Response, f *Failure) {
@@ -25,9 +27,14 @@ func FillFailure(to *link.Response, f *Failure) {
 }
 
 // FailureOf returns the failure that a response contains. It copies the data, which the link reuses.
-func FailureOf(r *link.Response) *Failure {
+func FailureOf(r *link.Response) *Failure { return decodeFailure(r, false) }
+
+// RetryOf is FailureOf for the response to a call whose transaction must be retried.
+func RetryOf(r *link.Response) *Failure { return decodeFailure(r, true) }
+
+func decodeFailure(r *link.Response, retriesTransaction bool) *Failure {
 	f := &Failure{Code: connect.Code(r.Code), Message: r.Message, Outcome: r.Outcome, Retryable: r.Retryable,
-		Final: r.Final, InternalText: r.InternalText}
+		Final: r.Final, InternalText: r.InternalText, RetryTransaction: retriesTransaction}
 	for _, d := range r.Details {
 		f.Details = append(f.Details, &connect.ErrorDetail{Type: d.Type, Value: bytes.Clone(d.Value)})
 	}
@@ -35,5 +42,17 @@ func FailureOf(r *link.Response) *Failure {
 		copied := *r.Redirect
 		f.Redirect = &copied
 	}
+	f.Reason = decodeReason(f)
+	return f
+}
+
+// StoredFailure returns a stored failure as the final reply of a call with this outcome.
+func StoredFailure(stored *statev1.Failure, outcome guarantee.Outcome) *Failure {
+	f := &Failure{Code: connect.Code(stored.GetCode()), Message: stored.GetMessage(), Outcome: outcome,
+		InternalText: stored.GetInternalText(), Final: true}
+	for _, d := range stored.GetDetails() {
+		f.Details = append(f.Details, &connect.ErrorDetail{Type: d.GetType(), Value: d.GetValue()})
+	}
+	f.Reason = decodeReason(f)
 	return f
 }

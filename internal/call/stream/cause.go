@@ -61,7 +61,7 @@ func (p *Producer) loseReader() {
 
 // finish tells the reader how the events have ended, and ends the context, so that goroutines of the handler which wait for it return.
 func (p *Producer) finish(fail *rpc.Failure) {
-	hasReaderLeft := fail != nil && fail.Interrupted
+	hasReaderLeft := fail != nil && fail.Reason == rpc.CallerLeft
 	if !hasReaderLeft {
 		p.isFinished.Store(true)
 	}

@@ -214,7 +214,7 @@ func After(clock Clock, row *statev1.StoredTask, f *Failure) (*statev1.StoredTas
 // FailureOf returns the part of a call's failure that is stored with its message. timeout is Failure.Timeout.
 func FailureOf(f *rpc.Failure, timeout time.Duration) *Failure {
 	failed := &Failure{Reason: f.Message, Outcome: f.Outcome, Cause: f, Timeout: timeout, Waits: f.IsQueueFull(),
-		Abandoned: f.IsAbandonedAttempt(), IsFinal: f.IsAbandonedForGood()}
+		Abandoned: f.HasHung(), IsFinal: f.Reason == rpc.GivenUp}
 	failed.Pause, failed.PausesQueue = f.NamedPause()
 	return failed
 }

@@ -3,12 +3,8 @@ package process
 import (
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
-
-	"connectrpc.com/connect/v2"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -20,16 +16,13 @@ import (
 // This file tells the search for deadlocks which other processes a process waits for, and when that may have changed. The search is in
 // package waitgraph. In doubt, a process counts as one that can go on.
 
-// deadlockText begins the error of the victim of a deadlock. Stored errors and other nodes match this text, so never reword it.
-const deadlockText = "a child process was not executed, because it is in a deadlock: "
-
 // DeadlockFailure returns the error of the process that is failed to break a cycle. Processes that have run pass it on to their callers,
 // so it names the victim.
 func DeadlockFailure(victim *linkv1.DeadlockVictim) *statev1.Failure {
-	text := fmt.Sprintf("%s%s. The removed child is %s, which %s has started. That child will not run later. "+
+	f := rpc.Because(rpc.Deadlock, "%s. The removed child is %s, which %s has started. That child will not run later. "+
 		"Let one of these processes use another actor or method, or give the method a queue with a higher at_once",
-		deadlockText, victim.GetCycle(), victim.GetName(), victim.GetParent())
-	return &statev1.Failure{Code: uint32(connect.CodeFailedPrecondition), Message: rpc.CleanText(text)}
+		victim.GetCycle(), victim.GetName(), victim.GetParent())
+	return &statev1.Failure{Code: uint32(f.Code), Message: f.Message}
 }
 
 // Refuse returns the changes that end a process whose code has not begun, and send the failure to its awaiter.
@@ -248,8 +241,7 @@ func (s *Step) hasTimeLimit() bool {
 // isDeadlockVictim reports whether the function of a step has returned the error of a process that was failed to break a deadlock. That
 // error is the stored reply for the key of the call, so each retry would get it again, and the step would keep the others waiting.
 func (s *Step) isDeadlockVictim(err error) bool {
-	reply, ok := errors.AsType[*connect.Error](err)
-	if !ok || reply.Code() != connect.CodeFailedPrecondition || !strings.HasPrefix(reply.Message(), deadlockText) {
+	if !errors.Is(err, rpc.ErrDeadlock) {
 		return false
 	}
 

@@ -58,7 +58,7 @@ type Actor interface {
 	// Instance returns the value that the program has made for the actor.
 	Instance() any
 	// RunCode calls f, which runs code of the program. It returns an error if f is abandoned because it ignores its deadline. The turn
-	// fails with an rpc.AbandonedAttempt then, and f may still set its variables.
+	// fails with the reason rpc.Hung then, and f may still set its variables.
 	RunCode(f func()) error
 	// Read calls f with the instance. It returns a Mistake if f changes the state, and undoes that. It also returns the errors of
 	// RunCode. If f is abandoned in the turn of another call, it does not run until a turn of the process has got that error.
