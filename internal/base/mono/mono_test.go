@@ -3,8 +3,9 @@ package mono
 import (
 	"math"
 	"testing"
-	"testing/synctest"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 func TestTimesKeepTheirDistance(t *testing.T) {
@@ -21,12 +22,12 @@ func TestTimesKeepTheirDistance(t *testing.T) {
 		}
 	}
 	t.Run("real time", check)
-	t.Run("fake time", func(t *testing.T) { synctest.Test(t, check) })
+	t.Run("fake time", func(t *testing.T) { bubble.Test(t, check) })
 }
 
 // A deadline such as time.Unix(…) has only a wall time.
 func TestWallTimeCountsFromNow(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		if got := Until(Of(time.Unix(time.Now().Unix()+60, 0))); got != time.Minute {
 			t.Errorf("a minute has become %v", got)
 		}
