@@ -9,6 +9,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/base/nanos"
 	"github.com/cajun-go/cajun/state"
 )
@@ -82,7 +83,7 @@ func processOf(name string) (number uint64, ok bool) {
 	return numberInName(name[len(processRow):]), true
 }
 
-// sizeOfRepacking returns at least what packs add to the commit of a write.
+// sizeOfRepacking returns at least what packs add to the commit of a write. Its rows can be negative.
 func (a *Actor) sizeOfRepacking(t *Write) (size Size) {
 	if len(a.packs) == 0 {
 		return size
@@ -92,22 +93,25 @@ func (a *Actor) sizeOfRepacking(t *Write) (size Size) {
 		return most
 	}
 
-	var previous *pack
-	for _, c := range t.Changes {
+	opened := make([]*pack, 0, 32)
+	for i, c := range t.Changes {
 		number, isOfProcess := processOf(c.name)
 		p := a.packs[number]
 		if !isOfProcess || p == nil {
 			continue
 		}
-		if p != previous { // one row goes, and another one comes
+		if !slices.Contains(opened, p) { // one row goes, and another one comes
+			opened = append(opened, p)
 			size.Rows += 2
 			size.Bytes += maxPackBytes
-			previous = p
 		}
-		if c.row != nil { // the process may leave with both rows
-			size.Rows += 2
-		} else if c.EndsProcess() {
-			size.Rows++
+
+		next := t.Changes[min(i+1, len(t.Changes)-1)]
+		switch {
+		case c.EndsProcess() && next.name == RemoveSteps(number).name: // neither needs a row
+			size.Rows -= 2
+		case !removesSteps(c.name): // the process may leave with its other rows
+			size.Rows += 1 + min(len(a.steps[number]), 1)
 		}
 	}
 	return Size{Rows: min(size.Rows, most.Rows), Bytes: min(size.Bytes, most.Bytes)}
@@ -154,6 +158,7 @@ func (a *Actor) repack(s *stage, c *state.Commit, isPrepared bool) {
 
 	s.repacking.made = packsOf(kept)
 	s.repacking.addTo(c)
+	invariant.Check(c.RowCount() <= s.size.Rows+len(clearedRows()), "the size of a stage includes the rows for its packs")
 }
 
 // openedBy returns the packs with a process that a stage changes, ordered by name.
