@@ -3,7 +3,6 @@ package queues_test
 import (
 	"context"
 	"math/rand/v2"
-	"strings"
 	"sync"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
@@ -35,22 +35,25 @@ func (s *jobStore) commit(ctx context.Context, commits []state.Commit, next stat
 	if err := next(ctx, commits); err != nil {
 		return err
 	}
-	note := func(row state.Row) {
-		task := new(statev1.StoredTask)
+	note := func(task *statev1.StoredTask) {
 		j := new(queuesv1.Job)
-		if proto.Unmarshal(row.Value, task) == nil && proto.Unmarshal(task.GetMessage().GetPayload(), j) == nil {
+		if proto.Unmarshal(task.GetMessage().GetPayload(), j) == nil {
 			s.stored.Store(j.GetNumber(), true)
 		}
 	}
 	for _, c := range commits {
 		for _, row := range c.Put {
-			if strings.HasPrefix(row.Name, "w/") || strings.HasPrefix(row.Name, "p/") {
-				note(row)
+			for task := range journal.ReadTasks(ctx, nil, c.Actor, state.Snapshot{Rows: []state.Row{row}}, "") { // a pack has several
+				if task.Sort == journal.Queued || task.Sort == journal.Process {
+					note(task.StoredTask)
+				}
 			}
 		}
 		for _, backlog := range c.Collections {
 			for _, row := range backlog.Put {
-				note(row)
+				if task, err := journal.DecodeTask(row.Value); err == nil {
+					note(task)
+				}
 			}
 		}
 	}
