@@ -44,6 +44,12 @@ type packedWorld struct {
 func withPackedJobs(t *testing.T, test func(w packedWorld), opts ...cajun.Option) {
 	t.Helper()
 	t.Parallel()
+	withSharedStarts(t)
+	inPackedWorld(t, test, opts...)
+}
+
+func inPackedWorld(t *testing.T, test func(w packedWorld), opts ...cajun.Option) {
+	t.Helper()
 	bubble.Test(t, func(t *testing.T) {
 		w := packedWorld{store: memstate.New(), hasLoadedPack: new(atomic.Bool)}
 		isGated := new(atomic.Bool) // a slow commit lets all starts share the next one
