@@ -40,12 +40,19 @@ func (s processShard) Unpack() (ends []<-chan struct{}) {
 		ended := make(chan struct{})
 		ends = append(ends, ended)
 		unpack := func(a *activation, fail *rpc.Failure) {
-			if fail != nil || a.durable.unpackDue() == 0 {
+			end := func(err error) {
+				if err != nil {
+					a.warnOfLoss("workflows of a queue still share rows in the store, so a node of an earlier release cannot load their "+
+						"actor: before a downgrade, let a node of this release own it once", "error", err)
+				}
 				close(ended)
+			}
+			if fail != nil || a.durable.unpackDue() == 0 {
+				end(fail.Err())
 				return
 			}
 			w := journal.Write{Cause: journal.ByUpkeep, Unpacks: true}
-			w.Then(func(error) { close(ended) })
+			w.Then(end)
 			a.durable.submit(w)
 		}
 		s.addWork(key, func(a *activation) {
