@@ -1,9 +1,10 @@
 package rpc
 
 import (
-	"strings"
-	"slices"
 	"errors"
+	"slices"
+	"strings"
+
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/guarantee"
@@ -45,9 +46,6 @@ const (
 	// deadlockText begins the text of a Deadlock. It is stored and sent, so never reword it.
 	deadlockText = "a child process was not executed, because it is in a deadlock: "
 )
-
-// ErrDeadlock is in the error of a call whose reason is Deadlock.
-var ErrDeadlock = errors.New("cajun: a workflow was failed to break a deadlock")
 
 // Because returns the failure for a reason that other nodes learn.
 func Because(r Reason, format string, args ...any) *Failure {

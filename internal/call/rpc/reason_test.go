@@ -1,7 +1,6 @@
 package rpc
 
 import (
-	"errors"
 	"testing"
 
 	"connectrpc.com/connect/v2"
@@ -47,8 +46,8 @@ func TestReasonsKeepTheirCodes(t *testing.T) {
 	}
 	victim := &statev1.Failure{Code: uint32(connect.CodeFailedPrecondition),
 		Message: "a child process was not executed, because it is in a deadlock: a → b → a"}
-	if err := StoredFailure(victim, guarantee.Answered).Err(); !errors.Is(err, ErrDeadlock) {
-		t.Errorf("the stored error of a victim is read as %v", err)
+	if passedOn := HandlerError(StoredFailure(victim, guarantee.Answered).Err()); passedOn.Reason != Deadlock {
+		t.Errorf("the stored error of a victim is read as %+v", passedOn)
 	}
 }
 

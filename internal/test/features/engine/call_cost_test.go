@@ -39,7 +39,9 @@ func TestCostOfCalls(t *testing.T) {
 			return ask.Call(ctx, to, request)
 		}
 		host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
-			cajun.Handle(ask, func(*cajun.Self, context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error) { return reply, nil }),
+			cajun.Handle(ask, func(*cajun.Self, context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error) {
+				return reply, nil
+			}),
 			cajun.HandleOneWay(tell, func(_ *cajun.Self, ctx context.Context, _ *probev1.EchoRequest) error { return ctx.Err() }),
 			cajun.Handle(relay, func(self *cajun.Self, ctx context.Context, _ *probev1.EchoRequest) (*probev1.EchoReply, error) {
 				return tellAll(ctx, cajun.NewPid(self, kind, "next"))

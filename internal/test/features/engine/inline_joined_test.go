@@ -71,7 +71,9 @@ func (tr *transfers) prove() {
 // TestJoinedCallReturnsAtItsDeadline is TestCallReturnsAtItsDeadline for a handler that limits a call in its transaction.
 func TestJoinedCallReturnsAtItsDeadline(t *testing.T) {
 	inlineTransfers(t, func(t *testing.T, _ *world, tr *transfers) {
-		err := tr.pay("hang", func(ctx context.Context) (context.Context, context.CancelFunc) { return context.WithTimeout(ctx, patience) })
+		err := tr.pay("hang", func(ctx context.Context) (context.Context, context.CancelFunc) {
+			return context.WithTimeout(ctx, patience)
+		})
 		if tr.took != patience || err == nil {
 			t.Errorf("the call returned after %v, want its deadline; error: %v", tr.took, err)
 		}
