@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -171,5 +172,43 @@ func TestSessionLockOrder(t *testing.T) {
 		if err := <-sealed; err != nil {
 			t.Error(err)
 		}
+	}
+}
+
+// TestSessionLockNeedsRights checks that a role without advisory locks is refused at once, and that the advice of the error helps.
+func TestSessionLockNeedsRights(t *testing.T) {
+	role, plain := plainRole(t)
+	inDatabase := database(t, "")
+	owner := open(t, DefaultSchema, inDatabase)
+	cfg := config(t, DefaultSchema)
+	inDatabase(cfg)
+	conn, err := pgx.ConnectConfig(deadline(t), cfg.ConnConfig)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close(deadline(t))
+	exec := func(sql string) {
+		t.Helper()
+		if _, err := conn.Exec(deadline(t), inSchema(owner.schema, sql), pgx.QueryExecModeSimpleProtocol); err != nil {
+			t.Fatal(err)
+		}
+	}
+	exec("grant usage on schema {schema} to " + role + "; grant select, insert, update, delete on all tables in schema {schema} to " + role)
+	exec("grant execute on all functions in schema {schema} to " + role + "; revoke execute on function " + lockFunctions + " from public")
+
+	plain(cfg)
+	if _, err := OpenConfig(deadline(t), cfg); !errors.Is(err, state.ErrInvalid) || !strings.Contains(err.Error(), lockFunctions) {
+		t.Fatalf("a role without advisory locks has got %v", err)
+	}
+
+	exec("grant execute on function " + lockFunctions + " to " + role)
+	s := open(t, DefaultSchema, inDatabase, plain)
+	if err := errors.Join(sealOf(t, s, 0, older), sealOf(t, s, 1, older)); err != nil {
+		t.Fatal(err)
+	}
+	mustCommit(t, s, writing(0, "a", 0), writing(1, "a", 0))
+	mustCommit(t, s, writing(0, "a", 1), writing(1, "a", 1))
+	if err := sealOf(t, s, 0, newer); err != nil {
+		t.Error(err)
 	}
 }
