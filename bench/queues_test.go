@@ -102,7 +102,7 @@ func jobSystems() map[string]func(context.Context, *queueCase) (jobSystem, error
 
 // BenchmarkQueues compares the jobs per second of Cajun, River and DBOS. It has rounds of its own, and runs only if it is named.
 //
-// A single queue runs jobsAtOnce jobs at a time in each system, apart from Cajun's messages.
+// If jobs wait, a single queue runs jobsAtOnce of them at a time in each system, apart from Cajun's messages.
 //
 // With 1,000 queues, Cajun has an actor for each, and runs one workflow of each at a time. River has 50 workers for each, and polls every 10
 // s. DBOS has partitions of one queue, with 50 at once in each. The backlog is that of all queues together.

@@ -72,9 +72,12 @@ func riverConfig(c *queueCase) *river.Config {
 	config := &river.Config{Logger: quiet(), Workers: river.NewWorkers(), Queues: make(map[string]river.QueueConfig),
 		FetchCooldown: 2 * time.Millisecond, FetchPollInterval: 20 * time.Millisecond}
 	workers := jobsAtOnce
-	if c.queues > 1 {
+	switch {
+	case c.queues > 1:
 		workers = 50
 		config.FetchPollInterval = 10 * time.Second
+	case c.wait == 0: // the workers only decide the size of a fetch, and River is faster with more
+		workers = 2000
 	}
 	for i := range c.queues {
 		config.Queues[fmt.Sprint("q", i)] = river.QueueConfig{MaxWorkers: workers}
