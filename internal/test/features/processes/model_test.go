@@ -107,7 +107,6 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 		case 2, 3:
 			turns++
 			count, err := cajun.Turn(p, name, func(_ context.Context, o *order) (float64, error) {
-				g.act()
 				if g.chance.IntN(20) == 0 {
 					return 0, errors.Join(o.set("turns", -1), errors.New("sometimes"))
 				}
@@ -116,6 +115,7 @@ func (g program) run(p *process, r *wrapperspb.Int64Value) error {
 			if err != nil {
 				return err
 			}
+			g.act() // the effect of a Turn is its commit, which also stores the result before it
 			g.model.same(g.model.results, "result", name, fmt.Sprint(count))
 		case 4:
 			at := random.IntN(3)
