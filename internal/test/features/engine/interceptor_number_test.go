@@ -30,13 +30,15 @@ func TestFloodBehindInterceptor(t *testing.T) {
 	})
 }
 
-// TestRepeatOfInterceptorTakesEffectOnce passes each call on twice.
+// TestRepeatOfInterceptorTakesEffectOnce passes each EXACTLY_ONCE call on twice.
 func TestRepeatOfInterceptorTakesEffectOnce(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
-				_, _ = next(ctx, call, req)
+				if call.Level == guarantee.ExactlyOnce { // the calls that place the actor are not retried once they have run
+					_, _ = next(ctx, call, req)
+				}
 				return next(ctx, call, req)
 			}
 		}))
