@@ -2,7 +2,7 @@
 //
 // A Gauge tells the limits and the use. The Keeper derives three marks from them (marks.go):
 //
-//  1. Above the mark keep, actors with a state leave memory, the least recently used first (removal.go).
+//  1. Above the mark keep, the cache of workflows is cleared. Then actors with a state leave memory, the least recently used first (removal.go).
 //  2. Above the mark most, new actors wait (entry.go), and actors without a state leave (loss.go, suspects.go). If the heap stays above this
 //     mark and nothing can leave, transactions give way to the oldest one (stall.go). In the end, new actors are refused.
 //  3. The heap with its garbage stays below the mark ceiling. New actors wait for a garbage collection otherwise, because only

@@ -22,6 +22,8 @@ type Config struct {
 	Limit int64
 	// Actors lists the actors of the node.
 	Actors iter.Seq[Actor]
+	// ClearCache frees memory that only saves time, and returns an estimate of its bytes. It may be nil.
+	ClearCache func() int64
 	// Tick advances the clock of Actor.LastUsed, and returns its time in nanoseconds. Each result is greater than the one before.
 	Tick   func() int64
 	Logger *slog.Logger

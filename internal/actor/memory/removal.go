@@ -95,8 +95,18 @@ func (c *census) count() (n int) {
 	return n
 }
 
-// relieve removes actors, because the heap is above a mark. It returns true if it has removed some, and has measured the effect.
+// relieve clears the cache and removes actors, because the heap is above a mark. It returns true if it has freed memory, and has measured
+// the effect.
 func (k *Keeper) relieve(ctx context.Context, r Reading, m marks) bool {
+	if k.ClearCache != nil {
+		freed := k.ClearCache()
+		if freed >= m.step() { // that may spare all actors
+			k.collect(ctx)
+			k.settle(false)
+			return true
+		}
+	}
+
 	c := k.count()
 	k.share.bound(c, r.Live, m)
 	own := m.above(k.share.others)

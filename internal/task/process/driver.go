@@ -20,7 +20,10 @@ type driver struct {
 	pass    *pass
 	log     log
 	// parked has the passes that have yet to be closed, see parked.go.
-	parked []*pass
+	parked []*parkedPass
+	// resumes is true if the run goes on with the code of the one before. kept is the code for the next one, or nil. See resume.go.
+	resumes bool
+	kept    *kept
 	// stored is the header in the store.
 	stored header
 
@@ -72,8 +75,13 @@ func (d *driver) Execute() error {
 	d.isAdmitted = !d.HasPassedQueue && !d.AsksQueue
 	d.Mu.Unlock()
 
-	d.pass = newPass(d.Run, d.version, &d.log)
-	end := d.pass.replay()
+	var end error
+	if !d.resumes {
+		d.pass = newPass(d.Run, d.version, &d.log)
+		end = d.pass.replay()
+	} else if isResumed := d.resume(); !isResumed {
+		return ErrStopped
+	}
 	if end == nil {
 		d.takeChanged()
 	}
@@ -249,7 +257,7 @@ func (d *driver) replayAgain() error {
 }
 
 const (
-	// lingerTime is how long an idle run waits in memory. That saves a replay and a commit if a result comes soon.
+	// lingerTime is how long an idle run waits in memory. That saves a commit, and often a replay, if a result comes soon.
 	lingerTime = 200 * time.Millisecond
 	// queueTime is how long an idle run waits for the answer of its queue.
 	queueTime = time.Second
@@ -354,10 +362,15 @@ func (d *driver) findConditions() {
 		_ = p.close() // a run reports a deferred step
 		return
 	}
-	defer d.park(p)
 	for _, of := range p.Open() {
 		if of.Row.GetKind() == statev1.Step_KIND_WAIT {
 			d.ReportCondition(newStep(d.Run, of).newCondition())
 		}
+	}
+
+	d.pass = p
+	d.park(p)
+	if d.mayKeep(ErrWaits) {
+		d.keepSearched()
 	}
 }

@@ -14,7 +14,9 @@ func (d *driver) end(reason error) error {
 	if reason == ErrDone {
 		reason = d.setEnding()
 	}
-	if misuse := d.closePass(); misuse != nil {
+	if d.mayKeep(reason) {
+		d.keep()
+	} else if misuse := d.closePass(); misuse != nil {
 		reason = d.afterDeferredStep(reason, misuse)
 	}
 	reason = d.finish(reason)

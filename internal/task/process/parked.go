@@ -14,9 +14,19 @@ import (
 
 // parking is the parked code of a process. Processes.mu guards it.
 type parking struct {
-	passes []*pass
+	passes []*parkedPass
+	// kept is nil unless one of them is for the next run, see resume.go.
+	kept *kept
 	// checks counts the turns that may be checking conditions now.
 	checks int
+}
+
+// parkedPass is a pass that waits for its end.
+type parkedPass struct {
+	*pass
+	// released is closed when the code may end, or when a later run has taken it. isTaken is set before.
+	released chan struct{}
+	isTaken  bool
 }
 
 // closeOrPark ends the code of the run, or parks it at its Waits.
@@ -28,10 +38,10 @@ func (d *driver) closeOrPark() (misuse error) {
 	return nil
 }
 
-// park takes the place of close for a pass with open Waits.
-func (d *driver) park(code *pass) {
-	code.StopWith(nil)
-	code.released = make(chan struct{})
+// park takes the place of close for a pass with open Waits, or one that is kept.
+func (d *driver) park(waiting *pass) {
+	waiting.StopWith(nil)
+	code := &parkedPass{pass: waiting, released: make(chan struct{})}
 	d.parked = append(d.parked, code)
 
 	p := d.Process
@@ -43,7 +53,7 @@ func (d *driver) park(code *pass) {
 
 // closeReleased ends the parked code that nothing needs any more. It returns the misuse of a deferred step, or nil.
 func (d *driver) closeReleased() (misuse error) {
-	d.parked = slices.DeleteFunc(d.parked, func(code *pass) bool {
+	d.parked = slices.DeleteFunc(d.parked, func(code *parkedPass) bool {
 		isReleased := isClosed(code.released)
 		if isReleased {
 			misuse = cmp.Or(closeParked(code), misuse)
@@ -62,6 +72,7 @@ func (d *driver) awaitParked() {
 		case <-code.released:
 		case <-p.Context.Done():
 			p.mu.Lock()
+			p.dropKept() // so no run can take it any more
 			p.releaseParked()
 			p.mu.Unlock()
 			awaitSignal(context.Background(), code.released, closeTime) // a condition may hang
@@ -73,31 +84,46 @@ func (d *driver) awaitParked() {
 	}
 }
 
-func closeParked(code *pass) (misuse error) {
+func closeParked(code *parkedPass) (misuse error) {
+	if code.isTaken {
+		return nil
+	}
 	stuck := time.AfterFunc(closeTime, func() { code.Abandon(ErrStopped) })
 	defer stuck.Stop()
 	return code.close()
 }
 
-// releaseParked lets the parked code end that has no registered condition. That is all code of a process that has left memory. p.mu is held.
+// releaseParked lets the parked code end that is not kept, and has no registered condition. That is all code of a process that has left memory.
+// p.mu is held.
 func (p *Process) releaseParked() {
 	if len(p.parking.passes) == 0 || p.parking.checks > 0 {
 		return
 	}
 	hasLeft := p.byKey[p.Key][p.Number] != p || p.Context.Err() != nil
 	if hasLeft {
+		p.dropKept()
 		for name, c := range p.conditions { // a turn that still has the process must search for them
 			p.conditions[name] = &Condition{name: name, row: c.row, isLost: c.isLost, isUnseen: c.isUnseen, isOver: c.isOver}
 		}
 	}
 
-	p.parking.passes = slices.DeleteFunc(p.parking.passes, func(code *pass) bool {
-		isNeeded := p.hasConditionOf(code.Script)
+	p.parking.passes = slices.DeleteFunc(p.parking.passes, func(code *parkedPass) bool {
+		isKept := p.parking.kept != nil && p.parking.kept.code == code.pass
+		isNeeded := isKept || p.hasConditionOf(code.Script)
 		if !isNeeded {
 			close(code.released)
 		}
 		return !isNeeded
 	})
+}
+
+// unpark hands parked code over to a run. p.mu is held.
+func (p *Process) unpark(code *pass) {
+	i := slices.IndexFunc(p.parking.passes, func(parked *parkedPass) bool { return parked.pass == code })
+	parked := p.parking.passes[i]
+	p.parking.passes = slices.Delete(p.parking.passes, i, i+1)
+	parked.isTaken = true
+	close(parked.released)
 }
 
 func (p *Process) hasConditionOf(code *script.Script) bool {

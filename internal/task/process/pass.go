@@ -32,22 +32,25 @@ type pass struct {
 	reply proto.Message
 	// watchdog abandons code that does not come to a step.
 	watchdog *time.Timer
-	// released is closed when parked code may end.
-	released chan struct{}
+	// size estimates the bytes that the code keeps of its finished steps, and with that the cost of a replay.
+	size int64
 }
 
 // newPass returns a pass that has not begun. The caller must close it.
 func newPass(r *Run, version uint32, l *log) *pass {
 	p := &pass{log: l, hasLog: journal.HasLog(r.Row)}
 	p.Script = script.New(p)
-	p.branch = Branch{run: r, script: p.Script, version: version}
+	p.branch = Branch{script: p.Script, version: version}
+	p.branch.current.Store(r)
 	p.StopWith(r.Context.Done())
 	return p
 }
 
+func (p *pass) run() *Run { return p.branch.run() }
+
 // replay runs the code through the log, and on until each branch waits.
 func (p *pass) replay() error {
-	r := p.branch.run
+	r := p.run()
 	req, err := r.DecodeRequest()
 	if err != nil {
 		return err
@@ -75,7 +78,7 @@ func (p *pass) NewRow(w any) (*statev1.Step, error) {
 	if len(p.log.rows) >= MaxStored {
 		return nil, TooManySteps()
 	}
-	r := p.branch.run
+	r := p.run()
 	row := &statev1.Step{BeganNanos: p.Now(), KnowsCauses: true}
 	if w, ok := w.(*work); ok && w.limit != nil {
 		row.DueNanos = w.limit(r.Process.Clock.Latest())
@@ -85,7 +88,7 @@ func (p *pass) NewRow(w any) (*statev1.Step, error) {
 
 // Now implements script.Host.
 func (p *pass) Now() int64 {
-	r := p.branch.run
+	r := p.run()
 	r.Mu.Lock()
 	defer r.Mu.Unlock()
 	return r.NextTime()
@@ -93,7 +96,7 @@ func (p *pass) Now() int64 {
 
 // Write implements script.Host.
 func (p *pass) Write(e script.Entry) {
-	if p.branch.run.Refusal() == nil { // or else the code has gone on with a wrong answer
+	if p.run().Refusal() == nil { // or else the code has gone on with a wrong answer
 		p.log.add(e)
 	}
 }
@@ -101,9 +104,10 @@ func (p *pass) Write(e script.Entry) {
 // Deliver implements script.Host. It reads a large result.
 func (p *pass) Deliver(s *script.Step) error {
 	w := s.Work.(*work)
-	ended := Step{Run: p.branch.run, Name: s.Name, Row: s.Row, Read: w.result.Read, Value: w.value}
+	ended := Step{Run: p.run(), Name: s.Name, Row: s.Row, Read: w.result.Read, Value: w.value}
 	err := ended.LoadValue()
 	w.value = ended.Value
+	p.size += stepBytes + int64(len(w.value))
 	return err
 }
 
@@ -115,7 +119,7 @@ func (p *pass) NeedsUndo(err error) bool {
 // LastCompensation implements script.Host.
 func (p *pass) LastCompensation() script.Code {
 	rows := p.log.rows
-	if rows[DeletionStep] != nil || OwesDeletion(p.branch.run.Row, maps.All(rows)) {
+	if rows[DeletionStep] != nil || OwesDeletion(p.run().Row, maps.All(rows)) {
 		return p.branch.deleteActor
 	}
 	return nil
@@ -141,12 +145,12 @@ func (p *pass) Watch(codeRuns bool) {
 func (p *pass) Stopped() { time.AfterFunc(closeTime, func() { p.Abandon(ErrStopped) }) }
 
 // Panicked implements script.Host.
-func (p *pass) Panicked(cause any) error { return p.branch.run.Panicked(cause) }
+func (p *pass) Panicked(cause any) error { return p.run().Panicked(cause) }
 
 // Refused implements script.Host.
 func (p *pass) Refused(err error) {
-	p.branch.run.Refuse(endOf(err))
-	p.branch.run.EndCode()
+	p.run().Refuse(endOf(err))
+	p.run().EndCode()
 }
 
 // endOf returns the end of a run whose script has failed.

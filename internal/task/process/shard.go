@@ -69,6 +69,8 @@ type Actor interface {
 	Step(process uint64, name string) *statev1.Step
 	// Steps returns all stored steps of a process.
 	Steps(process uint64) map[string]*statev1.Step
+	// LogMark is that of the journal.
+	LogMark() journal.LogMark
 	// Yield says that the turn is about to wait.
 	Yield()
 	// Room returns an error if the actor has no room for another result with this size.

@@ -18,7 +18,7 @@ import (
 
 // convert is replay for a process without a log. It replaces the rows in memory.
 func (p *pass) convert(code script.Code) error {
-	row := p.branch.run.Row
+	row := p.run().Row
 	old := script.Old{
 		Steps:       p.log.rows,
 		IsCancelled: row.GetMessage().GetCancelledNanos() != 0,

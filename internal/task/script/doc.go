@@ -20,8 +20,8 @@
 //
 // # Invariants
 //
-//   - One goroutine, the leader, calls Replay, End, Cancel and Close, and owns all state. The goroutines of the branches only send it
-//     requests. The leader waits while one of them runs, so no two run at the same time.
+//   - One goroutine, the leader, calls Replay, End, Cancel and Close, and owns all state. Between these calls, it may hand that role on.
+//     The goroutines of the branches only send it requests. The leader waits while one of them runs, so no two run at the same time.
 //   - Between the calls of the leader, each branch waits at a step or has ended.
 //   - Host.Write gets the entries in their order, and none during a replay or after a failure. Each prefix of them is a valid log.
 //     The latest one can come again, with the calls of Compensate behind it.
