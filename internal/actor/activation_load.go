@@ -54,7 +54,7 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 
 	n.workers.Yield(a)
 	a.assertYielded()
-	writer, err := a.shard.stored.Open(ctx, a.self.key)
+	writer, err := a.openJournal(ctx)
 	if err != nil {
 		a.shard.noteFence(err)
 		if context.Cause(ctx) == errUnwanted {

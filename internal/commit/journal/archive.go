@@ -100,12 +100,13 @@ func (a *Actor) MeasureArchive(most int) func(context.Context) (ArchiveSize, err
 	}
 }
 
-// summary returns the fields of the record that describe the archive, or nil if a load needs none.
+// summary returns the fields of the record that describe the archive and the long logs, or nil if a load needs none.
 func (it *items) summary() *statev1.ActorRecord {
-	if it.archived == 0 && it.ends.last == 0 {
+	logs := it.logSummaries()
+	if it.archived == 0 && it.ends.last == 0 && logs == nil {
 		return nil
 	}
-	r := &statev1.ActorRecord{Dead: it.deadSummary()}
+	r := &statev1.ActorRecord{Dead: it.deadSummary(), Logs: logs}
 	if it.mayHaveProcesses {
 		r.Dead, r.DeadWithProcesses = nil, r.GetDead()
 	}
@@ -119,9 +120,9 @@ func (it *items) summary() *statev1.ActorRecord {
 func (it *items) summaryBytes(t Write) int {
 	const fixed, perNumber = 64, 10
 	if it.archived == 0 && it.ends.last == 0 && len(t.Changes) == 0 {
-		return 0
+		return it.logSummaryBytes(t)
 	}
-	return fixed + perNumber*(len(it.dead)+len(t.Changes))
+	return fixed + perNumber*(len(it.dead)+len(t.Changes)) + it.logSummaryBytes(t)
 }
 
 // loadArchive reads what the actor has to know of its dead letters, steps and ended processes. rows has the result of the load.
@@ -132,7 +133,7 @@ func (a *Actor) loadArchive(ctx context.Context, record *statev1.ActorRecord, ro
 			return err
 		}
 	}
-	if err := a.loadSteps(ctx, rowsWith(rows, stepRow)); err != nil {
+	if err := a.loadSteps(ctx, rowsWith(rows, stepRow), record.GetLogs()); err != nil {
 		return err
 	}
 	return a.loadPast(record.GetPast(), rowsWith(rows, pastRow))

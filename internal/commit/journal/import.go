@@ -151,7 +151,7 @@ func (w *Write) importedKeys() []ImportedRow {
 func (a *Actor) addImport(s *stage, t *Write) {
 	if t.replaces {
 		x := a.own()
-		x.items = items{processes: processes{keepsPast: x.keepsPast}}
+		x.items = items{processes: processes{keepsPast: x.keepsPast, rewrites: x.rewrites + 1}}
 		x.keys, x.obsolete = keys{}, slices.DeleteFunc(x.obsolete, isKeyRow)
 		s.cleared = a.version > 0
 		s.replaced = a.version > 0

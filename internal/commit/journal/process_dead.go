@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -142,29 +143,58 @@ func (it *items) moveSteps(c Change) {
 
 func stepsOf(process uint64) state.Span { return state.PrefixSpan(numberedName(stepRow, process)) }
 
-// loadSteps reads the steps of the processes in memory. first has the rows that the load has returned.
-func (a *Actor) loadSteps(ctx context.Context, first []state.Row) error {
+// loadSteps reads the steps of the processes in memory. first has the rows that the load has returned. It leaves out finished steps of
+// the logs with these summaries, unless first has them already.
+func (a *Actor) loadSteps(ctx context.Context, first []state.Row, summaries []*statev1.LogSummary) error {
 	if len(first) == 0 {
 		return nil
 	}
-	rest := state.Span{From: state.KeySpan(first[len(first)-1].Name).To, To: state.PrefixSpan(stepRow).To}
-	wanted := first
-	unread := []state.Span{rest}
-	if a.mayHaveProcesses {
-		wanted = nil
-		unread = nil
-		numbers := slices.AppendSeq(slices.Clone([]uint64(a.resident)), maps.Keys(a.bySequence))
-		numbers = append(numbers, ResultsNumber)
-		slices.Sort(numbers)
-		for _, number := range numbers {
-			wanted = append(wanted, rowsWith(first, numberedName(stepRow, number))...)
-			unread = append(unread, stepsOf(number))
-		}
+	hasAll := len(first) < FirstRows
+	if hasAll && !invariant.Thorough {
+		summaries = nil
 	}
-	if err := a.loadItems(wanted); err != nil || len(first) < FirstRows {
+
+	wanted := first
+	spans := []state.Span{state.PrefixSpan(stepRow)}
+	if a.mayHaveProcesses || len(summaries) > 0 {
+		spans = a.spansOfSteps(summaries)
+		wanted = rowsIn(first, spans)
+	}
+	if err := a.loadItems(wanted); err != nil {
 		return err
 	}
-	return a.readSteps(ctx, spansFrom(unread, rest.From), &a.own().items)
+	if !hasAll {
+		rest := spansFrom(spans, state.KeySpan(first[len(first)-1].Name).To)
+		if err := a.readSteps(ctx, rest, &a.own().items); err != nil {
+			return err
+		}
+	}
+	a.own().noteUnread(summaries)
+	return nil
+}
+
+// spansOfSteps returns the ascending spans with the results, and with the steps that the processes in memory need.
+func (a *Actor) spansOfSteps(summaries []*statev1.LogSummary) (spans []state.Span) {
+	numbers := slices.AppendSeq(slices.Clone([]uint64(a.resident)), maps.Keys(a.bySequence))
+	numbers = append(numbers, ResultsNumber)
+	slices.Sort(numbers)
+	for _, number := range numbers {
+		spans = append(spans, spansToLoad(number, summaries)...)
+	}
+	return spans
+}
+
+// rowsIn returns the rows that are in one of the spans. Both ascend.
+func rowsIn(rows []state.Row, spans []state.Span) (found []state.Row) {
+	for _, row := range rows {
+		for len(spans) > 0 && spans[0].To <= row.Name {
+			spans = spans[1:]
+		}
+		if len(spans) > 0 && spans[0].Contains(row.Name) {
+			found = append(found, row)
+		}
+	}
+	return found
 }
 
 // readSteps adds the stored rows in some ascending spans to items.

@@ -91,7 +91,7 @@ func isAscending(numbers []uint64) bool {
 }
 
 func changeProcess(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
-	if fail := fetchIfArchived(a, c.Sequence, c.Kind); fail != nil {
+	if fail := fetchWithLog(a, c); fail != nil {
 		return fail
 	}
 	if c.Kind == link.TaskRetryProcess {
@@ -104,6 +104,14 @@ func changeProcess(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failu
 	w.UseReserve = true
 	w.Then(then)
 	return fail
+}
+
+// fetchWithLog brings the process of a request into memory with all its steps.
+func fetchWithLog(a feature.Actor, c feature.Call) *rpc.Failure {
+	if err := a.Journal().CompleteLog(c.Sequence, a.Read); err != nil {
+		return unread(err)
+	}
+	return fetchIfArchived(a, c.Sequence, c.Kind)
 }
 
 // FetchForAnswer brings a process into memory if it is in the archive, so that the answer of its child can be stored.
@@ -161,5 +169,5 @@ func unread(err error) *rpc.Failure {
 	case errors.Is(err, journal.ErrCorrupt):
 		return rpc.Refuse(connect.CodeDataLoss, "%v", err).WithCause(err)
 	}
-	return rpc.Unavailable("the dead letters cannot be read now: %v", err).WithCause(err)
+	return rpc.Unavailable("the dead letters or steps cannot be read now: %v", err).WithCause(err)
 }

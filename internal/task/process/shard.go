@@ -67,7 +67,9 @@ type Actor interface {
 	Process(number uint64) *statev1.StoredTask
 	// Step returns a stored step of a process, or nil.
 	Step(process uint64, name string) *statev1.Step
-	// Steps returns all stored steps of a process.
+	// CompleteLog reads the finished steps of a process if they are not in memory. Those of a process with a run are.
+	CompleteLog(process uint64) error
+	// Steps returns the stored steps of a process that are in memory.
 	Steps(process uint64) map[string]*statev1.Step
 	// LogMark is that of the journal.
 	LogMark() journal.LogMark
