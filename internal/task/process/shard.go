@@ -60,9 +60,10 @@ type Actor interface {
 	// RunCode calls f, which runs code of the program. It returns an error if f is abandoned because it ignores its deadline. The turn
 	// fails with the reason rpc.Hung then, and f may still set its variables.
 	RunCode(f func()) error
-	// Read calls f with the instance. It returns a Mistake if f changes the state, and undoes that. It also returns the errors of
-	// RunCode. If f is abandoned in the turn of another call, it does not run until a turn of the process has got that error.
-	Read(id CodeID, f func(instance any)) error
+	// Read calls f with the instance, for the index of each condition. It returns a Mistake if these calls change the state, and undoes
+	// that. It also returns the errors of RunCode. If a condition is abandoned in the turn of another call, each Read with it fails until
+	// a turn of its process has got that error.
+	Read(conditions []CodeID, f func(i int, instance any)) error
 	// Process returns the row of a process, or nil after its end.
 	Process(number uint64) *statev1.StoredTask
 	// Step returns a stored step of a process, or nil.

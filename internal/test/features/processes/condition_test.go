@@ -104,3 +104,33 @@ func TestLateAnswer(t *testing.T) {
 		}
 	})
 }
+
+// TestConditionBesideOneThatChangesTheState has two conditions that a turn asks together. The first one must not see the change of the other.
+func TestConditionBesideOneThatChangesTheState(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		var seen atomic.Int64
+		_, pid := startOne(t, func(p *process) error {
+			return cajun.All(p, "all", 0, func(p *process) error {
+				n, _ := cajun.Wait(p, "honest", day, func(o *order) (float64, bool) { return o.number("signals"), o.number("signals") > 0 })
+				return p.Step("tell", func(context.Context, string) error { seen.Store(int64(n)); return nil })
+			}, func(p *process) error {
+				cajun.Wait(p, "meddling", day, func(o *order) (bool, bool) {
+					if o.number("signals") > 0 {
+						_ = o.set("signals", 100)
+					}
+					return false, false
+				})
+				return nil
+			})
+		}, cajun.WithProcessReplay(false))
+		time.Sleep(time.Second)
+		sendSignals(t, pid, 1)
+
+		if n := stateOf(t, pid).GetFields()["signals"].GetNumberValue(); n != 1 {
+			t.Errorf("the state has %v signals, want 1", n)
+		}
+		if n := seen.Load(); n != 1 {
+			t.Errorf("the honest wait has got %d, want 1", n)
+		}
+	})
+}
