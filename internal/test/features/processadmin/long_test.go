@@ -22,7 +22,7 @@ const longSteps = journal.FirstRows + 20
 
 // longProgram has that workflow. Its last steps are a, b, a Sleep and c.
 func (w *world) longProgram() cajun.Option {
-	return cajun.Options(cajun.WithProcessReplay(false), host(1, func(p *process, _ *request) error {
+	return cajun.Options(cajun.WithProcessReplay(false), host(1, func(p *process) error {
 		for i := range longSteps {
 			got, err := cajun.Step(p, fmt.Sprint("step ", i), func(_ context.Context, key string) (int, error) {
 				if i == longSteps-1 {

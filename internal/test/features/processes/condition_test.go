@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -109,14 +110,15 @@ func TestLateAnswer(t *testing.T) {
 func TestConditionBesideOneThatChangesTheState(t *testing.T) {
 	fakeTime(t, func(t *testing.T) {
 		var seen atomic.Int64
+		var hasMeddled atomic.Bool
 		_, pid := startOne(t, func(p *process) error {
 			return cajun.All(p, "all", 0, func(p *process) error {
 				n, _ := cajun.Wait(p, "honest", day, func(o *order) (float64, bool) { return o.number("signals"), o.number("signals") > 0 })
 				return p.Step("tell", func(context.Context, string) error { seen.Store(int64(n)); return nil })
 			}, func(p *process) error {
 				cajun.Wait(p, "meddling", day, func(o *order) (bool, bool) {
-					if o.number("signals") > 0 {
-						_ = o.set("signals", 100)
+					if o.number("signals") > 0 && !hasMeddled.Swap(true) {
+						_ = o.set("signals", 0)
 					}
 					return false, false
 				})

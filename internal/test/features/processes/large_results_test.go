@@ -169,6 +169,7 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 		began := time.Now()
 		until(t, "the end of the first run", func() bool { return time.Since(began) > 10*time.Second })
 		l.store.failingReads.Store(10)
+		crash(l.Cluster) // so the next run replays
 		l.wantEnds(1)
 		if l.store.failingReads.Load() > 0 {
 			t.Error("the reads have not failed")
@@ -194,6 +195,7 @@ func TestSlowReadIsNoWait(t *testing.T) {
 		sleeps(t, l.Cluster, l.pid)
 		l.store.failingReads.Store(10)
 		runs.Store(0)
+		crash(l.Cluster) // so the next run replays
 		until(t, "the step after the pause", hasGoneOn.Load)
 		if runs.Load() != 1 || l.store.failingReads.Load() > 0 {
 			t.Errorf("%d runs, and %d reads have not failed", runs.Load(), l.store.failingReads.Load())

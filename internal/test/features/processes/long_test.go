@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
 // This file checks that a workflow with a long log is not replayed while its actor is in memory.
@@ -75,6 +76,7 @@ func sendSignals(t *testing.T, pid cajun.Pid, n int) {
 }
 
 func TestLongLogIsNotReplayed(t *testing.T) {
+	neutral.Except(t, neutral.NoMetrics)
 	for name, wait := range map[string]func(*process, int){
 		"Wait":  awaitSignal,
 		"Sleep": sleepShortly,
