@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/base/queuespec"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -194,6 +195,7 @@ func HandleStream[A any, Req, Event proto.Message](m *Stream[Req, Event],
 			if events == nil || err != nil {
 				return nil, err
 			}
+			stream.NoteReturned(ctx, events)
 			return func(yield func(proto.Message, error) bool) {
 				events(func(event Event, err error) bool { return yield(event, err) })
 			}, nil

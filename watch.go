@@ -119,7 +119,7 @@ func (t *Topic[E]) Subscribe(ctx context.Context, first ...E) iter.Seq2[E, error
 	}
 	s := t.subscribers.Subscribe(ctx, queue, t.limit())
 	stop := context.AfterFunc(ctx, s.Close)
-	return func(yield func(E, error) bool) {
+	events := func(yield func(E, error) bool) {
 		defer s.Close()
 		defer stop()
 		for {
@@ -129,4 +129,6 @@ func (t *Topic[E]) Subscribe(ctx context.Context, first ...E) iter.Seq2[E, error
 			}
 		}
 	}
+	stream.NoteSubscription(ctx, events, s)
+	return events
 }

@@ -88,3 +88,16 @@ func WithIntake(h http.Handler, conn net.Conn, round uint64, yield func(), gorou
 	in := &intake{round: round, yield: yield, goroutines: goroutines}
 	return in.counting(h), in.conn(conn)
 }
+
+// EventForms returns the forms of events that a handler of NewHandler knows. The result keeps them from the garbage collector.
+func EventForms(h http.Handler) (forms []any) {
+	fs := h.(*handler).kinds.forms
+	fs.mu.Lock()
+	defer fs.mu.Unlock()
+	for _, slot := range fs.slots {
+		if form := slot.Value(); form != nil {
+			forms = append(forms, form)
+		}
+	}
+	return forms
+}

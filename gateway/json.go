@@ -91,7 +91,7 @@ func (m opaque) ProtoMethods() *protoiface.Methods {
 
 // send sends a reply or an event. An error means that the call was executed, but the reply was not
 // sent. For example, JSON cannot represent every timestamp.
-func send(stream connect.ServerStream, m proto.Message) error {
+func send(stream connect.ServerStream, m any) error {
 	err := stream.Send(m)
 	if err == nil {
 		return nil

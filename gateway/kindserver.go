@@ -31,7 +31,11 @@ func (r routes) Handle(pattern string, h http.Handler) { r[pattern] = h }
 
 // mount adds all procedures of a server.
 func (ks *kindServers) mount(r routes, server *connect.Server, binary, json connect.Codec) {
-	connecthttp.Mount(r, server, connecthttp.WithCodecs(binary, json), connecthttp.WithCompressors(ks.gzip),
+	ks.mountWith(r, server, binary, json, ks.gzip)
+}
+
+func (ks *kindServers) mountWith(r routes, server *connect.Server, binary, json connect.Codec, gzip connect.Compressor) {
+	connecthttp.Mount(r, server, connecthttp.WithCodecs(binary, json), connecthttp.WithCompressors(gzip),
 		connecthttp.WithReadMaxBytes(ks.caller.config.maxMessage), connecthttp.WithCompressMinBytes(compressMin))
 }
 
@@ -44,6 +48,8 @@ type kindServer struct {
 	// procedures is the server behind routes, and json its codec. Watches call it without HTTP.
 	procedures *connect.Server
 	json       kindJSON
+	// eventJSON is the codec for the events of streams.
+	eventJSON *eventJSON
 	// files returns the files of the schema, for reflection.
 	files func() *protoregistry.Files
 }
@@ -82,6 +88,7 @@ func (s *kindServer) decode(charge *budget.Charge, data []byte, isBinary bool, t
 type kindServers struct {
 	caller caller
 	gzip   connect.Compressor
+	forms  *eventForms
 
 	mu sync.Mutex
 	// byName has at most one entry per name and alias of the cluster's kinds.
@@ -181,14 +188,27 @@ func (ks *kindServers) newServer(kind *schema.Kind) *kindServer {
 		return d
 	}
 	server := connect.NewServer(interceptors(c.config.logger, c.config.interceptors)...)
+	var streams []string
 	for _, m := range publicMethods(kind) {
-		server.Register(connect.Method{Spec: specOf(kind.Name(), m.Descriptor()),
+		spec := specOf(kind.Name(), m.Descriptor())
+		if m.Streams() {
+			streams = append(streams, spec.Procedure)
+		}
+		server.Register(connect.Method{Spec: spec,
 			Handler: func(ctx context.Context, _ connect.Spec, stream connect.ServerStream) error {
 				return c.serve(ctx, kind, m, stream)
 			}})
 	}
 	d.procedures, d.json = server, jsonCodec(kind.Types())
-	ks.mount(d.routes, server, input.NewBinaryCodec(kind.Types().AtHand()), d.json)
+	binary := input.NewBinaryCodec(kind.Types().AtHand())
+	ks.mount(d.routes, server, binary, d.json)
+
+	d.eventJSON = &eventJSON{d.json, ks.forms}
+	sharing := routes{}
+	ks.mountWith(sharing, server, eventBinary{binary}, d.eventJSON, &eventCompressor{ks.gzip, ks.forms})
+	for _, procedure := range streams {
+		d.routes[procedure] = sharing[procedure]
+	}
 	return d
 }
 

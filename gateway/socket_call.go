@@ -383,16 +383,24 @@ func (op *operation) Send(m any) error {
 		return nil
 	}
 
-	member := bytes.NewBufferString(`,"reply":`)
-	err := op.server.json.MarshalWrite(op.codecCtx, member, m)
-	switch {
-	case err != nil:
-		return err
-	case op.Type == typeStream:
-		return op.socket.write(op.answer(member.Bytes()))
+	if op.Type == typeStream {
+		return op.server.eventJSON.MarshalWrite(op.codecCtx, eventFrames{op}, m)
 	}
-	op.reply = member.Bytes()
-	return nil
+
+	member := bytes.NewBufferString(replyMember)
+	err := op.server.json.MarshalWrite(op.codecCtx, member, m)
+	if err == nil {
+		op.reply = member.Bytes()
+	}
+	return err
+}
+
+// eventFrames sends each write as a frame with an event of the operation.
+type eventFrames struct{ op *operation }
+
+// Write implements io.Writer.
+func (f eventFrames) Write(event []byte) (int, error) {
+	return len(event), f.op.socket.write(f.op.answer([]byte(replyMember), event))
 }
 
 // frameResponse takes the response headers of an operation. Its messages go to the socket, which has no buffer to flush.

@@ -172,12 +172,12 @@ func (f *clientFrame) answer(members ...[]byte) []byte {
 	return append(out, '}')
 }
 
-const lastMember = `,"last":true`
+const replyMember, lastMember = `,"reply":`, `,"last":true`
 
 // socketMembers returns the members of the frame with a watch's update, except its ID and its tag.
 func socketMembers(m *watchv1.Update) []byte {
 	if m.GetError() == nil {
-		return []byte(`,"reply":` + m.GetJson())
+		return []byte(replyMember + m.GetJson())
 	}
 
 	failure, _ := protojson.Marshal(m.GetError()) // it has only valid texts

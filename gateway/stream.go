@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
@@ -19,14 +20,14 @@ import (
 // serveStream makes a call with a stream of events. The stream ends when the gateway closes,
 // because it may have no end of its own.
 func (c *caller) serveStream(ctx context.Context, in *inbound, m *schema.Method, d decision, req proto.Message,
-	stream connect.ServerStream) error {
+	to connect.ServerStream) error {
 	if err := in.response.reserveStreams(1); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	defer context.AfterFunc(in.response.closing, func() { cancel(errClosing) })()
-	events, err := m.Open(ctx, c.node, d.key, req)
+	events, err := m.OpenEncoded(ctx, c.node, d.key, req)
 	switch {
 	case err == nil:
 	case errors.Is(context.Cause(ctx), errClosing):
@@ -38,7 +39,7 @@ func (c *caller) serveStream(ctx context.Context, in *inbound, m *schema.Method,
 		in.opened()
 	}
 	in.response.becomeStream()
-	if err := in.response.afterSend(stream.SendHeaders()); err != nil {
+	if err := in.response.afterSend(to.SendHeaders()); err != nil {
 		return err
 	}
 
@@ -57,11 +58,24 @@ func (c *caller) serveStream(ctx context.Context, in *inbound, m *schema.Method,
 		if err != nil {
 			return streamError(ctx, err)
 		}
-		if err := send(stream, event); err != nil {
+		if err := c.sendEvent(to, event); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// sendEvent sends an event. Interceptors get a message of their own, which they may change.
+func (c *caller) sendEvent(to connect.ServerStream, event stream.Encoded) error {
+	if len(c.config.interceptors) == 0 {
+		return send(to, event)
+	}
+
+	message, fail := event.Decode()
+	if fail != nil {
+		return publicError(fail.Err())
+	}
+	return send(to, message)
 }
 
 // closingText is the text for clients in place of errClosing.

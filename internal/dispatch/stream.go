@@ -23,6 +23,15 @@ func (p Pid) Open(ctx context.Context, m *rpc.Method, req proto.Message) (iter.S
 	return r.Read, nil
 }
 
+// OpenEncoded is Open for a caller that passes the events on.
+func (p Pid) OpenEncoded(ctx context.Context, m *rpc.Method, req proto.Message) (iter.Seq2[stream.Encoded, error], error) {
+	r, err := openStream(ctx, p, m, req)
+	if err != nil {
+		return nil, err
+	}
+	return r.ReadEncoded, nil
+}
+
 // openStream calls a method that replies with a stream, and returns its reader.
 func openStream(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message) (*stream.Reader, error) {
 	o := new(outgoing)

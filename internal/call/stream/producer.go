@@ -65,8 +65,10 @@ type Producer struct {
 	lifetime
 	// isOpen is true after the reply of the turn was sent.
 	isOpen atomic.Bool
-	// readsTopic is true if the handler or its events have subscribed to a Topic.
-	readsTopic atomic.Bool
+	// subscribed is the latest subscription of a Topic by the handler or its events, or nil.
+	subscribed atomic.Pointer[subscription]
+	// returned is the subscriber whose iterator the handler has returned, or nil.
+	returned *Subscriber
 	// isFinished is true if the events have ended the stream themselves, or one of them could not be sent.
 	isFinished atomic.Bool
 	// ended is true when the reader is being told the end. endSent is closed after that.
@@ -83,12 +85,12 @@ func NewProducer(c Config) *Producer {
 // reader uses other types than the actor.
 func (p *Producer) SendToReader(r *Reader, copyEvents, convert bool) {
 	r.setOnClose(p.loseReader)
-	p.sink = &localSink{r: r, copy: copyEvents, convert: convert}
+	p.sink = &localSink{r: r, passesMessages: !copyEvents && !convert}
 }
 
 // SendToPeer sends the events to another node, whose request with this ID has opened the stream.
 func (p *Producer) SendToPeer(s *Set, id uint64) {
-	p.sink = newRemoteSink(s, id, p.Method, &p.lifetime, p.loseReader)
+	p.sink = newRemoteSink(s, id, &p.lifetime, p.loseReader)
 }
 
 // Fill sets the events to those that a handler returns. ctx is the context from the inbound interceptors. The handler's
@@ -118,7 +120,7 @@ func (p *Producer) IsFilled() bool { return p.events != nil }
 func (p *Producer) IsOpen() bool { return p.isOpen.Load() }
 
 // ReadsTopic reports whether the stream has subscribed to a Topic.
-func (p *Producer) ReadsTopic() bool { return p.readsTopic.Load() }
+func (p *Producer) ReadsTopic() bool { return p.subscribed.Load() != nil }
 
 // Start starts the stream after a successful turn, and otherwise ends it. It returns true if the stream is open then.
 func (p *Producer) Start(fail *rpc.Failure) bool {
@@ -199,9 +201,9 @@ func (p *Producer) forward(event proto.Message, err error) (more bool, fail *rpc
 		p.Cancel(ErrSuspended)
 		return false, p.reason()
 	}
-	size, fail := p.check(event)
+	encoded, fail := p.check(event)
 	if fail == nil {
-		fail = p.sink.put(p.ctx, event, size)
+		fail = p.sink.put(p.ctx, event, encoded)
 	}
 	if over := p.reason(); fail != nil && over != nil {
 		fail = over
@@ -209,16 +211,21 @@ func (p *Producer) forward(event proto.Message, err error) (more bool, fail *rpc
 	return fail == nil, fail
 }
 
-// check refuses events that no reader can receive.
-func (p *Producer) check(event proto.Message) (size int, fail *rpc.Failure) {
+// check returns the encoding of an event. It refuses events that no reader can receive.
+func (p *Producer) check(event proto.Message) ([]byte, *rpc.Failure) {
 	if event == nil || !event.ProtoReflect().IsValid() {
-		return 0, handlerFailure("an event of %s is nil: yield an empty message instead", p.Method.Path())
+		return nil, handlerFailure("an event of %s is nil: yield an empty message instead", p.Method.Path())
 	}
-	size = proto.Size(event)
-	if size > p.MaxEvent {
-		fail = rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,
-			"an event of %s has %d bytes, at most %d are allowed: send less at a time", p.Method.Path(), size, p.MaxEvent)
+
+	encoded, err := p.encode(event)
+	if err != nil {
+		return nil, handlerFailure("an event of %s cannot be encoded: %v", p.Method.Path(), err)
+	}
+	if len(encoded) > p.MaxEvent {
+		fail := rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE,
+			"an event of %s has %d bytes, at most %d are allowed: send less at a time", p.Method.Path(), len(encoded), p.MaxEvent)
 		fail.Outcome = guarantee.MaybeExecuted
+		return nil, fail
 	}
-	return size, fail
+	return encoded, nil
 }

@@ -54,8 +54,9 @@ type Reader struct {
 
 // event is one part of a stream: the opening, an event, or the end. The caller does not see the opening.
 type event struct {
+	encoded []byte
+	// message is nil unless the reader may have the actor's own message.
 	message proto.Message
-	size    int
 	opening bool
 	last    bool
 	fail    *rpc.Failure
@@ -118,27 +119,44 @@ func (r *Reader) watch() {
 
 // Read calls yield for each event until the stream ends, or until yield returns false.
 func (r *Reader) Read(yield func(proto.Message, error) bool) {
+	r.read(func(e event, err error) bool {
+		if err != nil {
+			return yield(nil, err)
+		}
+
+		message, fail := r.messageOf(e)
+		if fail != nil {
+			yield(nil, rpc.CallerError(r.ctx, time.Time{}, fail.Err()))
+			return false
+		}
+		return yield(message, nil)
+	})
+}
+
+// ReadEncoded is Read for a caller that passes the events on.
+func (r *Reader) ReadEncoded(yield func(Encoded, error) bool) {
+	r.read(func(e event, err error) bool { return yield(Encoded{Bytes: e.encoded, Type: r.method.Reply()}, err) })
+}
+
+func (r *Reader) read(yield func(event, error) bool) {
 	r.mu.Lock()
 	again := r.begun
 	r.begun = true
 	r.mu.Unlock()
 	if again {
-		yield(nil, rpc.FailedPrecondition("the events of %s were read before: "+
+		yield(event{}, rpc.FailedPrecondition("the events of %s were read before: "+
 			"open the stream once more", r.method.Path()).Err())
 		return
 	}
 
 	defer r.Close()
 	for {
-		event, fail := r.Next()
-		if fail != nil {
-			yield(nil, rpc.CallerError(r.ctx, time.Time{}, fail.Err()))
+		e := r.next()
+		if e.fail != nil {
+			yield(event{}, rpc.CallerError(r.ctx, time.Time{}, e.fail.Err()))
 			return
 		}
-		if event == nil {
-			return
-		}
-		if !yield(event, nil) {
+		if e.last || !yield(e, nil) {
 			return
 		}
 	}
@@ -146,14 +164,30 @@ func (r *Reader) Read(yield func(proto.Message, error) bool) {
 
 // Next waits for the next event. After the last one it returns nil without a failure.
 func (r *Reader) Next() (proto.Message, *rpc.Failure) {
+	e := r.next()
+	if e.last || e.fail != nil {
+		return nil, e.fail
+	}
+	return r.messageOf(e)
+}
+
+func (r *Reader) messageOf(e event) (proto.Message, *rpc.Failure) {
+	if e.message != nil {
+		return e.message, nil
+	}
+	return Encoded{Bytes: e.encoded, Type: r.method.Reply()}.Decode()
+}
+
+// next waits for the next event, which may be the end or a failure.
+func (r *Reader) next() event {
 	for {
 		if e, ok := r.take(); ok {
-			return e.message, e.fail
+			return e
 		}
 		select {
 		case <-r.ready:
 		case <-r.node.Done():
-			return nil, rpc.Interrupted(rpc.CauseOf(r.node), guarantee.MaybeExecuted, "while the stream was open")
+			return event{fail: rpc.Interrupted(rpc.CauseOf(r.node), guarantee.MaybeExecuted, "while the stream was open")}
 		}
 	}
 }
@@ -168,14 +202,14 @@ func (r *Reader) take() (event, bool) {
 	}
 
 	e := dequeue(&r.queue)
-	r.bytes -= e.size
+	r.bytes -= len(e.encoded)
 	r.consumed++
 	source := r.source
 	r.mu.Unlock()
 
 	r.room.Ring()
 	if source != nil && !e.last {
-		source.Acknowledge(e.size)
+		source.Acknowledge(len(e.encoded))
 	}
 	return e, true
 }
@@ -230,7 +264,7 @@ func (r *Reader) accept(e event) {
 		r.received++
 		if !e.opening {
 			r.queue = append(r.queue, e)
-			r.bytes += e.size
+			r.bytes += len(e.encoded)
 		}
 	}
 }

@@ -31,7 +31,6 @@ const (
 type remoteSink struct {
 	set     *Set
 	id      uint64
-	method  *rpc.Method
 	life    *lifetime
 	onLeave func()     // ends life
 	room    sleep.Bell // rings when the reader has confirmed parts
@@ -53,8 +52,8 @@ type remoteSink struct {
 	ended, gone bool
 }
 
-func newRemoteSink(set *Set, id uint64, m *rpc.Method, l *lifetime, onLeave func()) *remoteSink {
-	return &remoteSink{set: set, id: id, method: m, life: l, onLeave: onLeave, room: sleep.NewBell(), consumed: 1}
+func newRemoteSink(set *Set, id uint64, l *lifetime, onLeave func()) *remoteSink {
+	return &remoteSink{set: set, id: id, life: l, onLeave: onLeave, room: sleep.NewBell(), consumed: 1}
 }
 
 // open implements sink. After it, a cancel of the reader ends the stream and not the turn. open
@@ -97,11 +96,8 @@ func (s *remoteSink) add(frame *link.Response, size int) *link.Response {
 }
 
 // put implements sink.
-func (s *remoteSink) put(ctx context.Context, message proto.Message, size int) *rpc.Failure {
-	payload, err := proto.MarshalOptions{}.MarshalAppend(make([]byte, 0, size), message)
-	if err != nil {
-		return unreadableEvent(s.method, err)
-	}
+func (s *remoteSink) put(ctx context.Context, _ proto.Message, payload []byte) *rpc.Failure {
+	size := len(payload)
 	for {
 		s.mu.Lock()
 		if s.ended {

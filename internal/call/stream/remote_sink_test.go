@@ -25,7 +25,7 @@ func TestCancelWhileStreamOpens(t *testing.T) {
 	for id := range uint64(10_000) {
 		set := NewSet(noPeer{})
 		ctx, cancel := context.WithCancelCause(t.Context())
-		o := newRemoteSink(set, id, nil, &lifetime{ctx: ctx, cancel: cancel}, func() { cancel(errNoReader) })
+		o := newRemoteSink(set, id, &lifetime{ctx: ctx, cancel: cancel}, func() { cancel(errNoReader) })
 		var readers sync.WaitGroup
 		for range 4 {
 			readers.Go(func() {
@@ -42,7 +42,7 @@ func TestCancelWhileStreamOpens(t *testing.T) {
 // TestConsumedEventsAreReleased checks that the garbage collector can free events that the reader has consumed, while
 // the stream is still open.
 func TestConsumedEventsAreReleased(t *testing.T) {
-	o := newRemoteSink(NewSet(noPeer{}), 0, nil, nil, nil)
+	o := newRemoteSink(NewSet(noPeer{}), 0, nil, nil)
 	var all []weak.Pointer[link.Response]
 	for range 10 {
 		o.mu.Lock()

@@ -15,19 +15,19 @@ type sink interface {
 	// stream is open.
 	open()
 	begin()
-	// put sends an event of size bytes when the reader has space for it. A failure, or the end of ctx,
+	// put sends an event, whose encoding nobody changes, when the reader has space for it. A failure, or the end of ctx,
 	// ends the stream.
-	put(ctx context.Context, event proto.Message, size int) *rpc.Failure
+	put(ctx context.Context, event proto.Message, encoded []byte) *rpc.Failure
 	// end tells the reader how the stream has ended: with a failure, or with nil after the last event.
 	end(*rpc.Failure)
 }
 
-// localSink passes events to a reader on the actor's own node. It copies them unless the method is
-// immutable, so that local and remote readers behave alike.
+// localSink passes events to a reader on the actor's own node. The reader decodes its own copies, so that local and remote readers behave
+// alike.
 type localSink struct {
-	r             *Reader
-	copy, convert bool
-	buffer        []byte // reused to check whether events can be encoded
+	r *Reader
+	// passesMessages is true if the reader may have the actor's messages themselves.
+	passesMessages bool
 }
 
 func (s *localSink) open() {
@@ -41,28 +41,17 @@ func (s *localSink) open() {
 
 func (s *localSink) begin() {} // a local reader needs no message
 
-func (s *localSink) put(ctx context.Context, message proto.Message, size int) *rpc.Failure {
-	var err error
-	// The producer has just called proto.Size.
-	s.buffer, err = (proto.MarshalOptions{UseCachedSize: true}).MarshalAppend(s.buffer[:0], message)
-	if err != nil {
-		return unreadableEvent(s.r.method, err)
-	}
-	switch {
-	case s.convert:
-		message, err = rpc.Convert(message, s.r.method.Reply())
-		if err != nil {
-			return rpc.UnreadableReply(err)
-		}
-	case s.copy:
-		message = proto.Clone(message)
+func (s *localSink) put(ctx context.Context, message proto.Message, encoded []byte) *rpc.Failure {
+	e := event{encoded: encoded}
+	if s.passesMessages {
+		e.message = message
 	}
 	for {
 		s.r.mu.Lock()
 		closed := s.r.closed
-		fits := hasRoom(len(s.r.queue), s.r.bytes, size)
+		fits := hasRoom(len(s.r.queue), s.r.bytes, len(encoded))
 		if fits && !closed {
-			s.r.accept(event{message: message, size: size})
+			s.r.accept(e)
 		}
 		s.r.mu.Unlock()
 		switch {
@@ -85,9 +74,4 @@ func (s *localSink) end(f *rpc.Failure) {
 	s.r.accept(event{last: true, fail: f})
 	s.r.mu.Unlock()
 	s.r.ready.Ring()
-}
-
-// unreadableEvent returns the failure of a stream with an event that protobuf cannot encode.
-func unreadableEvent(spec *rpc.Method, err error) *rpc.Failure {
-	return handlerFailure("an event of %s cannot be encoded: %v", spec.Path(), err)
 }

@@ -1,10 +1,9 @@
 package stream
 
 import (
+	"bytes"
 	"context"
 	"time"
-
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -96,7 +95,7 @@ func (s *remoteSource) sendProgress(p link.Progress) {
 // Receive handles a part of the stream that has arrived.
 func (s *remoteSource) Receive(f *link.Response) {
 	r := s.r
-	e := s.decode(f)
+	e := eventOf(f)
 
 	r.mu.Lock()
 	s.lastHeard = time.Now()
@@ -123,8 +122,8 @@ func (s *remoteSource) Receive(f *link.Response) {
 	}
 }
 
-// decode decodes the event of a part.
-func (s *remoteSource) decode(f *link.Response) event {
+// eventOf returns the event of a part.
+func eventOf(f *link.Response) event {
 	switch {
 	case f.Probe != 0 || f.Part == 1:
 		return event{opening: true}
@@ -133,9 +132,5 @@ func (s *remoteSource) decode(f *link.Response) event {
 	case f.Last:
 		return event{last: true}
 	}
-	m := s.r.method.Reply().New().Interface()
-	if err := proto.Unmarshal(f.Payload, m); err != nil {
-		return event{last: true, fail: rpc.UnreadableReply(err)}
-	}
-	return event{message: m, size: len(f.Payload)}
+	return event{encoded: bytes.Clone(f.Payload)} // the payload is a part of the link's buffer
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
@@ -35,12 +36,14 @@ type Subscriber struct {
 	owner Owner
 	// after is the number of the last event before the subscription.
 	after uint64
-	queue []proto.Message
+	queue []*published
 	// first is how many events of the queue come from Subscribe. They do not count as behind.
 	first, limit int
 	// err ends the subscription after the events of the queue.
 	err   error
 	ready sleep.Bell
+	// latest is the event that Next has returned last, until a stream has encoded it. It needs no lock.
+	latest atomic.Pointer[published]
 }
 
 // Announce gives an event its place after the earlier ones. The returned function sends it to the subscribers that are older
@@ -56,14 +59,15 @@ func (t *Topic) Announce(event proto.Message) (deliver func()) {
 		numbers[i] = f.published
 		f.mu.Unlock()
 	}
+	shared := newPublished(event)
 	return func() {
 		for i, f := range feeds {
-			f.deliver(numbers[i], event)
+			f.deliver(numbers[i], shared)
 		}
 	}
 }
 
-func (f *feed) deliver(number uint64, event proto.Message) {
+func (f *feed) deliver(number uint64, event *published) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	for s := range f.subscribers {
@@ -88,12 +92,11 @@ func (f *feed) isUnused() bool {
 }
 
 // Subscribe returns a subscriber that gets the events of first, and then those that are announced from now on. It can be limit
-// events behind. If ctx belongs to a stream, the stream notes that it reads a topic.
+// events behind. ctx may be that of a stream.
 func (t *Topic) Subscribe(ctx context.Context, first []proto.Message, limit int) *Subscriber {
 	var owner Owner
 	if p := From(ctx); p != nil {
 		owner = p.Owner
-		p.readsTopic.Store(true)
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -103,7 +106,10 @@ func (t *Topic) Subscribe(ctx context.Context, first []proto.Message, limit int)
 	f := t.feeds[0]
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	s := &Subscriber{feed: f, owner: owner, after: f.published, queue: first, first: len(first), limit: limit, ready: sleep.NewBell()}
+	s := &Subscriber{feed: f, owner: owner, after: f.published, first: len(first), limit: limit, ready: sleep.NewBell()}
+	for _, event := range first {
+		s.queue = append(s.queue, newPublished(event))
+	}
 	f.subscribers[s] = struct{}{}
 	return s
 }
@@ -165,7 +171,8 @@ func (s *Subscriber) take() (proto.Message, error) {
 	event := s.queue[0]
 	s.first = max(s.first-1, 0)
 	s.queue = slices.Delete(s.queue, 0, 1)
-	return event, nil
+	s.latest.Store(event)
+	return event.message, nil
 }
 
 // Close ends the subscription.

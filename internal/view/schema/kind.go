@@ -14,6 +14,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/call/stream"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/dispatch"
@@ -172,14 +173,31 @@ func (m *Method) Call(ctx context.Context, from dispatch.Caller, key string, req
 func (m *Method) Open(
 	ctx context.Context, from dispatch.Caller, key string, req proto.Message,
 ) (iter.Seq2[proto.Message, error], error) {
-	spec, fail := m.specFor(req)
-	if fail == nil && !spec.Streams {
-		fail = rpc.Refuse(connect.CodeUnimplemented, "%s does not reply with a stream: use Call", spec.Path())
-	}
+	spec, fail := m.streamSpecFor(req)
 	if fail != nil {
 		return nil, fail.Err()
 	}
 	return dispatch.NewPid(from, spec.Kind, key).Open(ctx, spec, req)
+}
+
+// OpenEncoded is Open for a caller that passes the events on.
+func (m *Method) OpenEncoded(
+	ctx context.Context, from dispatch.Caller, key string, req proto.Message,
+) (iter.Seq2[stream.Encoded, error], error) {
+	spec, fail := m.streamSpecFor(req)
+	if fail != nil {
+		return nil, fail.Err()
+	}
+	return dispatch.NewPid(from, spec.Kind, key).OpenEncoded(ctx, spec, req)
+}
+
+// streamSpecFor is specFor for a method that has to reply with a stream.
+func (m *Method) streamSpecFor(req proto.Message) (*rpc.Method, *rpc.Failure) {
+	spec, fail := m.specFor(req)
+	if fail == nil && !spec.Streams {
+		return nil, rpc.Refuse(connect.CodeUnimplemented, "%s does not reply with a stream: use Call", spec.Path())
+	}
+	return spec, fail
 }
 
 // ReadOf returns what dispatch.Watch needs to watch a call. The request must come from NewRequest.
