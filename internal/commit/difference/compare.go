@@ -9,7 +9,6 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
-	"github.com/cajun-go/cajun/internal/base/column"
 )
 
 // Comparison collects the differences between two states.
@@ -31,11 +30,11 @@ func (c *Comparison) Messages(path string, before, after protoreflect.Message) {
 		a := after.Get(f)
 		switch {
 		case before.Has(f) == after.Has(f) && b.Equal(a):
-		case column.IsHidden(f) && c.Hides:
-			c.Changes = append(c.Changes, &effectv1.Change{Field: name, Before: Hidden, After: Hidden})
+		case c.hides(f):
+			c.addHidden(name)
 		case f.IsMap():
 			for _, key := range sortedKeys(b.Map(), a.Map()) {
-				c.Values(name+"["+c.Old().Value(f.MapKey(), key.Value())+"]", f.MapValue(), b.Map().Get(key), a.Map().Get(key))
+				c.Values(c.entryName(name, f, key), f.MapValue(), b.Map().Get(key), a.Map().Get(key))
 			}
 		case f.IsList():
 			c.lists(name, f, b.List(), a.List())
@@ -43,6 +42,19 @@ func (c *Comparison) Messages(path string, before, after protoreflect.Message) {
 			c.Values(name, f, presentValue(before, f), presentValue(after, f))
 		}
 	}
+}
+
+func (c *Comparison) addHidden(name string) {
+	c.Changes = append(c.Changes, &effectv1.Change{Field: name, Before: Hidden, After: Hidden})
+}
+
+func (c *Comparison) entryName(name string, f protoreflect.FieldDescriptor, key protoreflect.MapKey) string {
+	return name + "[" + c.Old().Value(f.MapKey(), key.Value()) + "]"
+}
+
+// isComparedByField reports whether a field has a message whose change is listed field by field.
+func isComparedByField(f protoreflect.FieldDescriptor) bool {
+	return f.Message() != nil && f.Message().FullName().Parent() != "google.protobuf"
 }
 
 // presentValue returns the value of a field. It is invalid if a field that can be absent is not set.
@@ -59,7 +71,7 @@ func (c *Comparison) Values(name string, f protoreflect.FieldDescriptor, before,
 	if both && before.Equal(after) {
 		return
 	}
-	if both && f.Message() != nil && f.Message().FullName().Parent() != "google.protobuf" {
+	if both && isComparedByField(f) {
 		c.Messages(name+".", before.Message(), after.Message())
 		return
 	}
@@ -73,51 +85,84 @@ func (c *Comparison) Values(name string, f protoreflect.FieldDescriptor, before,
 	c.Changes = append(c.Changes, change)
 }
 
-// lists adds the elements between the common beginning and the common end of two lists. A new last element has no position, because
-// others may add to the list while a person reads.
+// lists adds the changes of a list.
 func (c *Comparison) lists(name string, f protoreflect.FieldDescriptor, before, after protoreflect.List) {
+	get := func(list protoreflect.List, i int) (v protoreflect.Value) {
+		if i == absent {
+			return v
+		}
+		return list.Get(i)
+	}
+	listPair{before: before.Len(), after: after.Len(),
+		isEqual: func(b, a int) bool { return before.Get(b).Equal(after.Get(a)) },
+		add:     func(name string, b, a int) { c.Values(name, f, get(before, b), get(after, a)) }}.compare(name)
+}
+
+// absent is the index of an element that a list lacks.
+const absent = -1
+
+// listPair is a list before and after a change. Its functions get an index for each of the two.
+type listPair struct {
+	// before and after are the lengths.
+	before, after int
+	isEqual       func(b, a int) bool
+	// add adds the change of an element. One index may be absent.
+	add func(name string, b, a int)
+}
+
+// compare adds the elements between the common beginning and the common end of the lists. A new last element has no position, because
+// others may add to the list while a person reads.
+func (l listPair) compare(name string) {
 	first := 0
-	b := before.Len()
-	a := after.Len()
-	for first < min(b, a) && before.Get(first).Equal(after.Get(first)) {
+	b := l.before
+	a := l.after
+	for first < min(b, a) && l.isEqual(first, first) {
 		first++
 	}
-	for first < min(b, a) && before.Get(b-1).Equal(after.Get(a-1)) {
-		b = b - 1
-		a = a - 1
+	for first < min(b, a) && l.isEqual(b-1, a-1) {
+		b--
+		a--
 	}
+
 	at := func(i int) string { return fmt.Sprintf("%s[%d]", name, i) }
-	if oldest := countDropped(before, after); oldest > 0 && first < min(b, a) {
+	oldest := 0
+	if first < min(b, a) {
+		oldest = l.countDropped()
+	}
+	if oldest > 0 {
 		for i := range oldest {
-			c.Values(at(i), f, before.Get(i), protoreflect.Value{})
+			l.add(at(i), i, absent)
 		}
-		for i := before.Len() - oldest; i < after.Len(); i++ {
-			c.Values(name, f, protoreflect.Value{}, after.Get(i))
+		for i := l.before - oldest; i < l.after; i++ {
+			l.add(name, absent, i)
 		}
 		return
 	}
+
 	for i := first; i < max(b, a); i++ {
 		switch {
 		case i < min(b, a):
-			c.Values(at(i), f, before.Get(i), after.Get(i))
+			if !l.isEqual(i, i) { // a name for each element between two distant changes would cost more than all else
+				l.add(at(i), i, i)
+			}
 		case i < b:
-			c.Values(at(i), f, before.Get(i), protoreflect.Value{})
-		case b == before.Len():
-			c.Values(name, f, protoreflect.Value{}, after.Get(i))
+			l.add(at(i), i, absent)
+		case b == l.before:
+			l.add(name, absent, i)
 		default:
-			c.Values(at(i), f, protoreflect.Value{}, after.Get(i))
+			l.add(at(i), absent, i)
 		}
 	}
 }
 
 // countDropped returns how many elements a history has lost at its beginning, if it has otherwise only got new ones. If not, it returns 0.
-func countDropped(before, after protoreflect.List) int {
-	for n := 1; n < min(before.Len(), 16); n++ {
+func (l listPair) countDropped() int {
+	for n := 1; n < min(l.before, 16); n++ {
 		kept := 0
-		for n+kept < before.Len() && kept < after.Len() && before.Get(n+kept).Equal(after.Get(kept)) {
+		for n+kept < l.before && kept < l.after && l.isEqual(n+kept, kept) {
 			kept++
 		}
-		if n+kept == before.Len() {
+		if n+kept == l.before {
 			return n
 		}
 	}

@@ -37,11 +37,13 @@ type Writer struct {
 // Old returns the writer for the values before a change.
 func (w *Writer) Old() *Writer { return &Writer{Types: w.Types, Hides: w.Hides} }
 
+func (w *Writer) hides(f protoreflect.FieldDescriptor) bool { return w.Hides && column.IsHidden(f) }
+
 // field returns the value of a field, which may be a list or a map.
 func (w *Writer) field(f protoreflect.FieldDescriptor, v protoreflect.Value) string {
 	var items []string
 	switch {
-	case column.IsHidden(f) && w.Hides:
+	case w.hides(f):
 		return Hidden
 	case f.IsList():
 		for i := range v.List().Len() {
