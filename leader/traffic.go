@@ -97,6 +97,9 @@ func (b *balancer) weigh(ctx context.Context, all reports) {
 			continue
 		}
 		c.targets = targets
+		for _, other := range b.convoys { // they may have the same option, and so the same settled members
+			other.work = nil
+		}
 		b.l.cfg.Logger.Info("the calls of homes were uneven for minutes: some homes move to other nodes", "option", c.Home,
 			"shards", len(targets))
 	}

@@ -77,10 +77,15 @@ func (c *Convoy) name() string {
 
 // Holders returns the owners for a plan of the convoy. For each number, that is the candidate that holds the most shards with it.
 func (c *Convoy) Holders(t *Table, live func(session string) bool) []string {
+	records := t.recordsOf(c.Kinds[0])
+	owners := make([]string, len(records))
 	if len(c.Kinds) == 1 {
-		return Holders(t.Records(c.Kinds[0]), live)
+		for n, rec := range records.claimed {
+			owners[n] = rec.plannedOwner(live)
+		}
+		return owners
 	}
-	owners := make([]string, len(t.recordsOf(c.Kinds[0])))
+
 	for n := range owners {
 		owners[n] = c.holder(t, uint32(n), live)
 	}

@@ -80,7 +80,7 @@ func (t *Table) publishKindsLocked(kinds map[string]*kindTable) {
 	t.kinds.Store(index)
 	for s, r := range t.withoutKind {
 		if k := kinds[s.Kind]; k != nil {
-			k.records.set(s.Number, r, r.Modified)
+			k.set(s.Number, r, r.Modified)
 			delete(t.withoutKind, s)
 		}
 	}

@@ -75,7 +75,7 @@ func Start(ctx context.Context, cfg Config) (*Manager, error) {
 	m.ctx, m.cancel = context.WithCancel(context.WithoutCancel(ctx))
 	m.peers = peers{me: m.me, view: cfg.View}
 	m.order = &claimOrder{peers: m.peers, table: cfg.Table}
-	m.orphans = &orphanQueue{claimOrder: m.order, kinds: m.kinds, noticed: sleep.NewBell()}
+	m.orphans = &orphanQueue{claimOrder: m.order, kinds: m.kinds, noticed: sleep.NewBell(), surveys: make(map[string]kindSurvey)}
 	m.records = newRecordStore(m.ctx, cfg, m.orphans, m.work.Go)
 	m.fences = newSealer(m.ctx, cfg.State, stored, m.me, m.work.Go)
 	m.cfg.Table.onChange(m.recordChanged)
@@ -298,15 +298,21 @@ func (m *Manager) Drain(ctx context.Context) error {
 	m.setDraining(true, handlersEnd)
 	for {
 		m.mu.Lock()
-		left := m.leftLocked()
+		isDone := m.leftLocked(1) == 0
 		over := m.ended
 		m.mu.Unlock()
-		if left == 0 || over != nil {
+		if isDone || over != nil {
 			return over
 		}
 		select {
 		case <-m.idle:
 		case <-ctx.Done():
+			m.mu.Lock()
+			left := m.leftLocked(len(m.slots))
+			m.mu.Unlock()
+			if left == 0 {
+				continue // the last one has just left
+			}
 			m.setDraining(false, time.Time{})
 			return fmt.Errorf("placement: %d shards are not handed over: %w", left, ended.Why(ctx))
 		}
@@ -321,15 +327,18 @@ func (m *Manager) setDraining(draining bool, handlersEnd time.Time) {
 	m.wakeAll()
 }
 
-// leftLocked counts the shards that are served or have a running task. A shard whose record names this node without
+// leftLocked counts the shards that are served or have a running task, up to most. A shard whose record names this node without
 // being served also has a task, until the record names another node.
-func (m *Manager) leftLocked() int {
+func (m *Manager) leftLocked(most int) int {
 	invariant.Held(&m.mu)
 
 	left := 0
 	for _, sl := range m.slots {
 		if sl.epoch != 0 || sl.busy {
 			left++
+		}
+		if left == most {
+			break
 		}
 	}
 	return left

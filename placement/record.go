@@ -93,11 +93,17 @@ func (r Record) Holder(live func(session string) bool) string {
 func Holders(records []Record, live func(session string) bool) []string {
 	owners := make([]string, len(records))
 	for n, rec := range records {
-		if rec.Epoch != 0 {
-			owners[n] = cmp.Or(rec.Holder(live), Orphan)
-		}
+		owners[n] = rec.plannedOwner(live)
 	}
 	return owners
+}
+
+// plannedOwner returns the holder as an owner for Plan.
+func (r Record) plannedOwner(live func(session string) bool) string {
+	if r.Epoch == 0 {
+		return ""
+	}
+	return cmp.Or(r.Holder(live), Orphan)
 }
 
 // Encode returns the stored form of r. It returns an error if Decode would refuse the record.
