@@ -89,6 +89,9 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 				a.shard.kind.State().FullName(), err)
 		}
 	}
+	if err := d.readTimer(a.runningTimer()); err != nil { // the turn of a tick may load its actor again
+		return unreadTimer(err)
+	}
 	d.updateFlags()
 
 	a.durable = d
@@ -108,6 +111,16 @@ func (a *activation) loadUntil(ctx context.Context) *rpc.Failure {
 
 	d.participant.GuardJournal()
 	return nil
+}
+
+// runningTimer returns the name of the timer whose tick the actor runs, or "".
+func (a *activation) runningTimer() string {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if c := a.current; c != nil && c.origin == originTimer {
+		return c.storedTask.Timer
+	}
+	return ""
 }
 
 // refreshMembers waits until the node's list of members is younger than the fence of the shard. See durable.admitCaller.

@@ -1,9 +1,15 @@
 package actor
 
 import (
+	"errors"
+
+	"connectrpc.com/connect/v2"
+
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/feature/timers"
 	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/link"
 )
@@ -25,6 +31,9 @@ func (t *Turn) Timer(name string) (row *statev1.StoredTask, _ *rpc.Failure) {
 		}
 		if e.deletes() {
 			return nil
+		}
+		if fail := t.readTimer(a.durable, name); fail != nil {
+			return fail
 		}
 
 		d := a.durable
@@ -48,6 +57,9 @@ func (t *Turn) ChangeTimer(task link.Task) (found bool, _ *rpc.Failure) {
 		}
 
 		d := e.durable
+		if fail := t.readTimer(d, task.Name); fail != nil {
+			return fail
+		}
 		d.participant.Lock()
 		changes, fail := d.tasks().ChangeTimer(task, e.origin(c), c.Hops+1)
 		d.participant.Unlock()
@@ -60,6 +72,42 @@ func (t *Turn) ChangeTimer(task link.Task) (found bool, _ *rpc.Failure) {
 		return fail
 	})
 	return found, fail
+}
+
+// readTimer is durable.readTimer for a handler. After a failure, the turn runs again, as after a failed read of rows.
+func (t *Turn) readTimer(d *durable, name string) *rpc.Failure {
+	err := d.readTimer(name)
+	if err == nil {
+		return nil
+	}
+	fail := d.activation.unreadRows(err)
+	if errors.Is(err, journal.ErrCorrupt) {
+		fail = unreadTimer(err)
+	}
+	t.retry(fail)
+	return fail
+}
+
+// readTimer brings a timer into memory, or notes that it does not exist. It has to come before each use of a timer by its name.
+func (d *durable) readTimer(name string) error {
+	if name == "" {
+		return nil
+	}
+	d.participant.Lock()
+	defer d.participant.Unlock()
+	q, mustRead := d.journal.TimerQuery(name)
+	if !mustRead {
+		return nil
+	}
+	return timers.Read((*locked)(d), q)
+}
+
+// unreadTimer returns the failure of a call after an error of readTimer.
+func unreadTimer(err error) *rpc.Failure {
+	if errors.Is(err, journal.ErrCorrupt) {
+		return rpc.Refuse(connect.CodeDataLoss, "%v", err).WithCause(err)
+	}
+	return rpc.Unavailable("the actor's timers cannot be read now: %v", err).WithCause(err)
 }
 
 // origin describes the turn of a call as the origin of a change. e.mu is held.

@@ -99,6 +99,8 @@ type Request struct {
 	// Name is for the history, such as "pause timer". Task.Name follows it there if IsByName is true, and otherwise Task.Sequence.
 	Name     string
 	IsByName bool
+	// IsOfTimer is true if Task.Name is that of a timer, which the core then reads first.
+	IsOfTimer bool
 	// Change fills the write of the request. Unless it sets the payload of the reply, that tells whether there are Changes.
 	Change func(Actor, Call, *journal.Write) *rpc.Failure
 	// Read returns the reply to a request that stores nothing.

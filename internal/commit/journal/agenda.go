@@ -69,7 +69,7 @@ func (it *items) agenda() (a state.Agenda) {
 			a = sooner(a, wakeBefore(next/1e6))
 		}
 	}
-	if it.paused > 0 || (len(it.failing) > 0 && a.Due != 0) {
+	if it.pausedTimers() > 0 || (len(it.failing) > 0 && a.Due != 0) {
 		a.Due -= troubleMark
 	}
 	return a
@@ -94,7 +94,7 @@ func withSweep(agenda state.Agenda, due int64) state.Agenda {
 // planned returns the times of the next timer and of the next retries of both sorts of dead letters, or 0 for never.
 // The last time is that of the next process.
 func (it *items) planned() [4]int64 {
-	return [4]int64{it.due.next(it.wakeOf), it.sending.next(it.retryOf(false)), it.handling.next(it.retryOf(true)),
+	return [4]int64{it.nextWake(), it.sending.next(it.retryOf(false)), it.handling.next(it.retryOf(true)),
 		it.nextProcess()}
 }
 

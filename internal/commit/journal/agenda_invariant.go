@@ -17,7 +17,7 @@ const maxCheckedItems = 256
 func (a *Actor) IsTooLargeToCheck() bool {
 	a.assertLocked()
 	it := &a.items
-	return len(it.outbox)+len(it.inbox)+len(it.dead)+len(it.timers)+len(it.bySequence) > maxCheckedItems
+	return it.unread != nil || len(it.outbox)+len(it.inbox)+len(it.dead)+len(it.byName)+len(it.bySequence) > maxCheckedItems
 }
 
 // assertAgendaInTime asserts that the agenda of a commit makes the next owner wake the actor for its earliest work. Otherwise that work

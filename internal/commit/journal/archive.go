@@ -100,13 +100,14 @@ func (a *Actor) MeasureArchive(most int) func(context.Context) (ArchiveSize, err
 	}
 }
 
-// summary returns the fields of the record that describe the archive and the long logs, or nil if a load needs none.
+// summary returns the fields of the record that describe the archive, the long logs and the timers, or nil if a load needs none.
 func (it *items) summary() *statev1.ActorRecord {
 	logs := it.logSummaries()
-	if it.archived == 0 && it.ends.last == 0 && logs == nil {
+	timers := it.timerSummary()
+	if it.archived == 0 && it.ends.last == 0 && logs == nil && timers == nil {
 		return nil
 	}
-	r := &statev1.ActorRecord{Dead: it.deadSummary(), Logs: logs}
+	r := &statev1.ActorRecord{Dead: it.deadSummary(), Logs: logs, Timers: timers}
 	if it.mayHaveProcesses {
 		r.Dead, r.DeadWithProcesses = nil, r.GetDead()
 	}
@@ -117,12 +118,16 @@ func (it *items) summary() *statev1.ActorRecord {
 }
 
 // summaryBytes returns more than the summary takes in the record after a turn.
-func (it *items) summaryBytes(t Write) int {
+func (it *items) summaryBytes(t Write) (bytes int) {
 	const fixed, perNumber = 64, 10
-	if it.archived == 0 && it.ends.last == 0 && len(t.Changes) == 0 {
-		return it.logSummaryBytes(t)
+	bytes = it.logSummaryBytes(t)
+	if it.timerCount()+len(t.Changes) >= FirstRows {
+		bytes += timerSummaryBytes
 	}
-	return fixed + perNumber*(len(it.dead)+len(t.Changes)) + it.logSummaryBytes(t)
+	if it.archived == 0 && it.ends.last == 0 && len(t.Changes) == 0 {
+		return bytes
+	}
+	return bytes + fixed + perNumber*(len(it.dead)+len(t.Changes))
 }
 
 // loadArchive reads what the actor has to know of its dead letters, steps and ended processes. rows has the result of the load.
@@ -205,10 +210,19 @@ func (read source) pages(ctx context.Context, q state.RowQuery) iter.Seq2[state.
 }
 
 // numbered returns the rows that exist with a prefix and one of the numbers, which ascend.
-func (read source) numbered(ctx context.Context, prefix string, numbers []uint64) (rows []state.Row, err error) {
-	spans := make([]state.Span, len(numbers))
+func (read source) numbered(ctx context.Context, prefix string, numbers []uint64) ([]state.Row, error) {
+	names := make([]string, len(numbers))
 	for i, n := range numbers {
-		spans[i] = state.KeySpan(numberedName(prefix, n))
+		names[i] = numberedName(prefix, n)
+	}
+	return read.named(ctx, names)
+}
+
+// named returns the rows that exist with one of the names, which ascend.
+func (read source) named(ctx context.Context, names []string) (rows []state.Row, err error) {
+	spans := make([]state.Span, len(names))
+	for i, name := range names {
+		spans[i] = state.KeySpan(name)
 	}
 	for len(spans) > 0 {
 		done := min(len(spans), state.MaxSpans)

@@ -173,7 +173,7 @@ func (a *Actor) withStoredCallers(ctx context.Context, probe []byte) ([]byte, er
 	j := a.shard.Journal
 	for n := 1; ; n++ {
 		loading, cancel := context.WithTimeout(ctx, writeTimeout)
-		snapshot, err := j.store.Load(WithFirstRows(loading), a.id(), a.shard.Fence)
+		snapshot, err := j.store.Load(withFirstTimers(loading), a.id(), a.shard.Fence)
 		cancel()
 		if err == nil {
 			stored := new(statev1.ActorRecord)

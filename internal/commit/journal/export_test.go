@@ -90,10 +90,12 @@ func (a *Actor) KeepPast(d time.Duration) {
 }
 
 // SharesNothing reports whether the extras that actors share are still empty.
-func (j *Journal) SharesNothing() bool { return reflect.ValueOf(j.noExtras).IsZero() }
+func (j *Journal) SharesNothing() bool {
+	return reflect.ValueOf(j.noExtras).IsZero() && reflect.DeepEqual(j.onlyApart, extras{apart: true})
+}
 
 // IsSmall reports whether the actor has neither a draft nor extras of its own.
-func (a *Actor) IsSmall() bool { return a.draft == nil && a.extras == &a.shard.Journal.noExtras }
+func (a *Actor) IsSmall() bool { return a.draft == nil && a.sharesExtras() }
 
 // WakeFor sets Shard.LatestWake for an actor from Journal.Load.
 func (a *Actor) WakeFor(job func(*Actor) int64) {

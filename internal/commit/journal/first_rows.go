@@ -17,3 +17,10 @@ func WithFirstRows(ctx context.Context) context.Context {
 		deadRow, pastRow, keyRow, stepRow,
 	}})
 }
+
+// withFirstTimers is WithFirstRows for the owner of an actor, which also reads timers on demand.
+func withFirstTimers(ctx context.Context) context.Context {
+	first := *state.FirstRowsFrom(WithFirstRows(ctx))
+	first.Prefixes = append(first.Prefixes, timerRow)
+	return state.WithFirstRows(ctx, &first)
+}

@@ -21,7 +21,7 @@ func TestMethodsAssertLock(t *testing.T) {
 	}
 	// These use only what never changes after the load.
 	needNoLock := []string{"Actor", "AssertLoadedUnder", "Failure", "FetchProcess", "Fits", "GuardWith", "HasArchivedCompensations", "IsForgotten",
-		"Number", "OwnerOfReply", "ReadArchivePage", "ReadArchived", "ReadArchivedProcesses", "ReadPast", "ReadRows"}
+		"Number", "OwnerOfReply", "ReadArchivePage", "ReadArchived", "ReadArchivedProcesses", "ReadPast", "ReadRows", "ReadTimers"}
 	// These exist only in tests.
 	needNoLock = append(needNoLock, "ExpireAfter", "IsSmall", "KeepPast", "Ticks", "WakeFor")
 

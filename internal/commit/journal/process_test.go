@@ -177,7 +177,7 @@ func TestStepsDoNotWriteState(t *testing.T) {
 		if err := a.Commit(t.Context(), journal.Delta{State: content, Changes: changes}); err != nil {
 			t.Fatal(err)
 		}
-		if isStep := i == 1 || i == 2; isStep != (written < 1000) {
+		if isFirst := i == 0; isFirst == (written < 1000) {
 			t.Errorf("commit %d has written %d bytes", i, written)
 		}
 	}

@@ -10,15 +10,24 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// This file stores the state of an actor with processes or collections in a row beside the record. A commit always replaces the record, but
-// it only writes the rows that have changed. So a step or an append does not write the state again.
+// This file stores a large state in a row beside the record. A commit always replaces the record, but it only writes the rows that have
+// changed. So a stored reply, a step or an append does not write the state again.
 
-// minApart is the size in bytes from which a state is stored in a row. A row costs about as much as a small state.
-const minApart = 512
+const (
+	// minApart is the size in bytes from which a state is stored in a row. Such a state leaves no room for replies in the record.
+	minApart = maxRecordWithReplies
+	// minApartWithRows is minApart for an actor with processes or collections, where many commits leave the state as it is. A row costs
+	// about as much as a small state.
+	minApartWithRows = 512
+)
 
 // isApart reports whether the next commit stores this state in a row.
 func (a *Actor) isApart(encoded []byte) bool {
-	return a.stateRows() > 0 && len(encoded) >= minApart
+	return len(encoded) >= minApart || (len(encoded) >= minApartWithRows && a.hasProcessesOrCollections())
+}
+
+func (a *Actor) hasProcessesOrCollections() bool {
+	return len(a.bySequence)+len(a.Headers()) > 0
 }
 
 // setApart notes whether the stored state is in a row.
@@ -28,8 +37,13 @@ func (a *Actor) setApart(apart bool) {
 	}
 }
 
-// stateRows returns how many rows putState may change.
-func (a *Actor) stateRows() int { return min(len(a.bySequence)+len(a.Headers()), 1) }
+// stateRows returns how many rows putState may change for this state.
+func (a *Actor) stateRows(encoded []byte) int {
+	if a.apart || len(encoded) >= minApart || a.hasProcessesOrCollections() {
+		return 1
+	}
+	return 0
+}
 
 // withoutState returns a record without its state, if that is in a row.
 func withoutState(r *statev1.ActorRecord, apart bool) *statev1.ActorRecord {

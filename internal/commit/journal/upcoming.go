@@ -158,7 +158,7 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 	for _, row := range it.Received {
 		first([3]string{2: row.GetSender()}, row)
 	}
-	for _, row := range it.timers {
+	for _, row := range it.byName {
 		f(wakeTime(row), row)
 	}
 	for _, row := range it.dead {

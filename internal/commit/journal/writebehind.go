@@ -36,6 +36,7 @@ func (f *Flush) HasClaims() bool { return len(f.claims) > 0 }
 // number of such turns fit into a commit.
 func (a *Actor) coalescedSize(s *stage, t Write) Size {
 	size := Size{Rows: a.indexRows(t.state) - s.indexRows, own: len(t.state) - len(s.state)}
+	size.Rows += max(a.stateRows(t.state)-s.stateRows, 0)
 	for i, c := range t.Changes {
 		isReplaced := slices.ContainsFunc(t.Changes[i+1:], c.IsAboutSame)
 		if isReplaced {

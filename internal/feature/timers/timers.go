@@ -15,12 +15,12 @@ import (
 // Requests returns these requests.
 func Requests() feature.Requests {
 	return feature.Requests{
-		link.TaskReadTimer:   {Read: read},
-		link.TaskPauseTimer:  {Name: "pause timer", IsByName: true, Change: change},
-		link.TaskResumeTimer: {Name: "resume timer", IsByName: true, Change: change},
-		link.TaskSkipTimer:   {Name: "skip timer", IsByName: true, Change: change},
-		link.TaskRunTimer:    {Name: "run timer", IsByName: true, Change: change},
-		link.TaskRemoveTimer: {Name: "remove timer", IsByName: true, Change: remove},
+		link.TaskReadTimer:   {IsOfTimer: true, Read: read},
+		link.TaskPauseTimer:  {Name: "pause timer", IsByName: true, IsOfTimer: true, Change: change},
+		link.TaskResumeTimer: {Name: "resume timer", IsByName: true, IsOfTimer: true, Change: change},
+		link.TaskSkipTimer:   {Name: "skip timer", IsByName: true, IsOfTimer: true, Change: change},
+		link.TaskRunTimer:    {Name: "run timer", IsByName: true, IsOfTimer: true, Change: change},
+		link.TaskRemoveTimer: {Name: "remove timer", IsByName: true, IsOfTimer: true, Change: remove},
 	}
 }
 
