@@ -19,6 +19,9 @@ var errCycle = errors.New("a message contains itself: refer to it by an index or
 
 // encode encodes the state in memory. isShared is true if that has some memory in two places.
 func (d *durable) encode() (encoded []byte, isShared bool, err error) {
+	if d.isUndecoded {
+		return d.base, false, nil
+	}
 	found := d.activation.shard.kind.sharing().Find(d.state)
 	if found == sharing.Cycle {
 		return nil, true, errCycle
