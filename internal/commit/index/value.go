@@ -1,6 +1,7 @@
 package index
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"math"
@@ -20,6 +21,11 @@ type value struct {
 
 // isEmpty reports whether a field is absent, or an empty text. Protobuf does not encode a number that is 0 without presence.
 func (c *column) isEmpty(v value) bool { return !v.present || (c.encoding == text && len(v.text) == 0) }
+
+// isCut reports whether the index keeps only the beginning of a value.
+func (c *column) isCut(v value) bool {
+	return !bytes.Equal(appendText(nil, v.text, c.maxText), appendText(nil, v.text, math.MaxInt))
+}
 
 // valueOf returns the value of a field with a Go type that generated code uses.
 func valueOf(v any) value {

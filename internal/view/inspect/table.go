@@ -2,6 +2,8 @@ package inspect
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -22,5 +24,12 @@ func (t tables) ReadTable(ctx context.Context, r *adminv1.ReadTableRequest) (*ad
 	if err != nil {
 		return nil, err
 	}
-	return table.Read(ctx, table.Source{Actors: query.ByKey(t.node, &rpc.Kind{Name: r.GetKind()}), State: state, Types: kind.Types()}, r)
+
+	source := table.Source{Actors: query.ByKey(t.node, &rpc.Kind{Name: r.GetKind()}), State: state, Types: kind.Types()}
+	for _, fields := range slices.Sorted(maps.Values(t.node.serviceOf(r.GetKind()).GetIndexes())) {
+		if x, _, ok := kind.Index(state.Descriptor(), fields); ok {
+			source.Indexes = append(source.Indexes, x)
+		}
+	}
+	return table.Read(ctx, source, r)
 }

@@ -145,6 +145,15 @@ func (q Query) To(value any, inclusive bool) Query {
 	return q
 }
 
+// InIndex returns the query for another index of the kind. It selects the entries whose encoded values are at least low, and less than
+// high. An empty high is the end of the index.
+func (q Query) InIndex(x rpc.Index, low, high string) Query {
+	other := New(q.caller, q.kind, x)
+	other.low = low
+	other.high = high
+	return other
+}
+
 // Descending reverses the order.
 func (q Query) Descending() Query {
 	q.descending = !q.descending

@@ -5,6 +5,7 @@ package table
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,8 +32,10 @@ const (
 type Source struct {
 	// Actors selects all its actors by their keys.
 	Actors query.Query
-	State  protoreflect.MessageType
-	Types  column.Types
+	// Indexes has the declared indexes whose fields readers may see. They only make a table faster.
+	Indexes []rpc.Index
+	State   protoreflect.MessageType
+	Types   column.Types
 }
 
 // reading is a request with the rows that it has found so far.
@@ -112,30 +115,82 @@ func (r *reading) parse() (err error) {
 	return err
 }
 
-// read finds the rows, and returns the number of all actors that fit.
+// read finds the rows, and returns the number of all actors that fit. It leaves out the indexes that do not contain all actors.
 func (r *reading) read(ctx context.Context) (total int, err error) {
-	all := r.Actors.Prefix(r.request.GetKeyPrefix())
-	actors := all
-	isInOrder := r.order.isKey() && r.request.GetWhere() == ""
-	if r.request.GetDescending() && r.order.isKey() {
-		actors = actors.Descending()
-	}
-	if isInOrder {
-		actors = actors.Limit(r.wanted)
-	}
-	for a, err := range actors.States(ctx, r.State) {
-		if err == nil && r.where(a) == yes {
-			total++
-			err = r.add(a)
+	spans := r.spans()
+	for {
+		total, err = r.readBest(ctx, spans)
+		building, isBuilding := errors.AsType[*query.IndexBuildingError](err)
+		if !isBuilding || building.Index == "" {
+			return total, err
 		}
+		spans = slices.DeleteFunc(spans, func(s span) bool { return s.fields == building.Index })
+	}
+}
+
+// readBest is read with the spans that need the fewest states. The first one is that of the keys.
+func (r *reading) readBest(ctx context.Context, spans []span) (total int, err error) {
+	exact := slices.IndexFunc(spans, func(s span) bool { return s.isExact })
+	if exact < 0 { // only the states tell the total
+		smallest, err := smallestOf(ctx, spans)
 		if err != nil {
 			return 0, err
 		}
+		return r.readAll(ctx, smallest)
 	}
-	if err := r.trim(); err != nil || !isInOrder || total < r.wanted {
-		return total, err
+
+	ordered, hasOrder := bestOrdered(spans)
+	if !hasOrder {
+		return r.readAll(ctx, spans[exact])
 	}
-	return all.Count(ctx)
+	total, err = spans[exact].actors.Count(ctx)
+	if err != nil {
+		return 0, err
+	}
+	// Each try reads from the beginning, so that all rows are as of one moment.
+	for most := r.wanted; most < total; most *= 4 {
+		if isDone, err := r.readFirst(ctx, ordered, most); isDone || err != nil {
+			return total, err
+		}
+	}
+	return r.readAll(ctx, spans[exact])
+}
+
+// readAll finds the rows among all actors of a span, and returns the number of those that fit.
+func (r *reading) readAll(ctx context.Context, s span) (total int, err error) {
+	total, _, err = r.collect(ctx, s.actors)
+	return total, err
+}
+
+// readFirst finds the rows among the first actors of an ordered span. isDone is false if a later actor may belong to them.
+func (r *reading) readFirst(ctx context.Context, s span, most int) (isDone bool, err error) {
+	actors := s.actors.Limit(most)
+	if r.request.GetDescending() {
+		actors = actors.Descending()
+	}
+	fitting, last, err := r.collect(ctx, actors)
+	if err != nil || fitting < r.wanted {
+		return false, err
+	}
+	return s.isSettled(r.rows[r.wanted-1].order, r.order.value(last)), nil
+}
+
+// collect replaces the rows by the first ones of a query. It returns the number of the actors that fit, and the last one that it has read.
+func (r *reading) collect(ctx context.Context, actors query.Query) (fitting int, last query.Stored, _ error) {
+	r.rows = nil
+	r.bytes = 0
+	r.last = nil
+	for a, err := range actors.States(ctx, r.State) {
+		if err == nil && strings.HasPrefix(a.Key, r.request.GetKeyPrefix()) && r.where.test(a) == yes {
+			fitting++
+			err = r.add(a)
+		}
+		if err != nil {
+			return 0, last, err
+		}
+		last = a
+	}
+	return fitting, last, r.trim()
 }
 
 func (r *reading) add(a query.Stored) error {

@@ -33,7 +33,25 @@ func truthOf(b bool) truth {
 	return no
 }
 
-type condition func(query.Stored) truth
+// condition is a parsed text, or a part of it.
+type condition struct {
+	test func(query.Stored) truth
+	// limits hold for each actor that passes the test. If hasOnlyLimits is true, the reverse is also true.
+	limits        []limit
+	hasOnlyLimits bool
+}
+
+// limit compares a field with a value. It never holds for null.
+type limit struct {
+	field
+	operand any
+	// orders has the results of column.Compare for which it holds.
+	orders []int
+}
+
+func (l limit) holds(value any) bool {
+	return slices.Contains(l.orders, column.Compare(value, l.operand))
+}
 
 // parser reads this grammar. Its first error ends the text.
 //
@@ -50,12 +68,12 @@ type parser struct {
 // parseWhere returns the condition in a text. An empty text is true for all actors.
 func parseWhere(state protoreflect.MessageDescriptor, text string) (condition, error) {
 	if len(text) > maxWhere {
-		return nil, fmt.Errorf("the condition has more than %d bytes", maxWhere)
+		return condition{}, fmt.Errorf("the condition has more than %d bytes", maxWhere)
 	}
 	token := regexp.MustCompile(`'(?:[^']|'')*'|"(?:[^"]|"")*"|[<>!=]+|[^\s'"<>!=(),]+|\S`)
 	p := &parser{state: state, tokens: token.FindAllString(text, -1)}
 	if len(p.tokens) == 0 {
-		return func(query.Stored) truth { return yes }, nil
+		return condition{test: func(query.Stored) truth { return yes }, hasOnlyLimits: true}, nil
 	}
 	c := p.any()
 	if len(p.tokens) > 0 {
@@ -118,15 +136,23 @@ func (p *parser) any() condition {
 func (p *parser) all() condition {
 	c := p.one()
 	if p.accept("and") {
-		rest := p.all()
-		return func(a query.Stored) truth { return min(c(a), rest(a)) }
+		return both(c, p.all())
 	}
 	return c
 }
 
-func either(x, y condition) condition { return func(a query.Stored) truth { return max(x(a), y(a)) } }
+func both(x, y condition) condition {
+	return condition{test: func(a query.Stored) truth { return min(x.test(a), y.test(a)) }, limits: slices.Concat(x.limits, y.limits),
+		hasOnlyLimits: x.hasOnlyLimits && y.hasOnlyLimits}
+}
 
-func not(c condition) condition { return func(a query.Stored) truth { return yes - c(a) } }
+func either(x, y condition) condition {
+	return condition{test: func(a query.Stored) truth { return max(x.test(a), y.test(a)) }}
+}
+
+func not(c condition) condition {
+	return condition{test: func(a query.Stored) truth { return yes - c.test(a) }}
+}
 
 func (p *parser) one() condition {
 	if p.accept("not") {
@@ -145,13 +171,13 @@ func (p *parser) one() condition {
 	case p.accept("is"):
 		wanted := !p.accept("not")
 		p.need("null")
-		return func(a query.Stored) truth { return truthOf(f.value(a) == nil == wanted) }
+		return condition{test: func(a query.Stored) truth { return truthOf(f.value(a) == nil == wanted) }}
 	case p.accept("not"):
 		return not(p.test(f))
 	default:
 		return p.test(f)
 	}
-	return nil
+	return condition{}
 }
 
 func (p *parser) test(f field) condition {
@@ -166,10 +192,16 @@ func (p *parser) test(f field) condition {
 	case p.accept("in"):
 		p.need("(")
 		c := p.comparison(f, 0)
+		listed := c.limits
 		for p.accept(",") {
-			c = either(c, p.comparison(f, 0))
+			next := p.comparison(f, 0)
+			listed = append(listed, next.limits...)
+			c = either(c, next)
 		}
 		p.need(")")
+		if len(listed) > 1 {
+			c.limits = around(listed)
+		}
 		return c
 	}
 	for operator, orders := range map[string][]int{"=": {0}, "==": {0}, "!=": {-1, 1}, "<>": {-1, 1}, "<": {-1}, "<=": {-1, 0}, ">": {1}, ">=": {0, 1}} {
@@ -178,7 +210,17 @@ func (p *parser) test(f field) condition {
 		}
 	}
 	p.expected("one of = != < <= > >= like in is")
-	return nil
+	return condition{}
+}
+
+// around returns the limits of the smallest range that contains the operands of some limits of one field.
+func around(listed []limit) []limit {
+	compare := func(x, y limit) int { return column.Compare(x.operand, y.operand) }
+	low := slices.MinFunc(listed, compare)
+	high := slices.MaxFunc(listed, compare)
+	low.orders = []int{0, 1}
+	high.orders = []int{-1, 0}
+	return []limit{low, high}
 }
 
 // comparison takes a value. The condition is true if the field compares to it with one of these results.
@@ -190,14 +232,20 @@ func (p *parser) comparison(f field, orders ...int) condition {
 	if err != nil {
 		p.fail(err)
 	}
-	return unlessNull(f, func(v any) bool { return slices.Contains(orders, column.Compare(v, wanted)) })
+	l := limit{f, wanted, orders}
+	c := unlessNull(f, l.holds)
+	if isRange := !slices.Equal(orders, []int{-1, 1}); isRange {
+		c.limits = []limit{l}
+		c.hasOnlyLimits = true
+	}
+	return c
 }
 
 func unlessNull(f field, fits func(any) bool) condition {
-	return func(a query.Stored) truth {
+	return condition{test: func(a query.Stored) truth {
 		if v := f.value(a); v != nil {
 			return truthOf(fits(v))
 		}
 		return unknown
-	}
+	}}
 }

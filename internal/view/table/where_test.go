@@ -14,8 +14,8 @@ func FuzzWhere(f *testing.F) {
 	}
 	a := query.Stored{Key: "a", State: &probev1.AuctionState{Price: 2}}
 	f.Fuzz(func(t *testing.T, text string) {
-		if c, err := parseWhere(a.State.ProtoReflect().Descriptor(), text); err == nil && (c(a) < no || c(a) > yes) {
-			t.Errorf("%q is %d", text, c(a))
+		if c, err := parseWhere(a.State.ProtoReflect().Descriptor(), text); err == nil && (c.test(a) < no || c.test(a) > yes) {
+			t.Errorf("%q is %d", text, c.test(a))
 		}
 	})
 }
