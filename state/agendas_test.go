@@ -17,7 +17,7 @@ type keysByShard struct {
 }
 
 func (s keysByShard) wrap(inner state.Store) state.Store {
-	return statetest.Wrap(inner, statetest.Hooks{AgendaShards: s.agendaShards, Agenda: s.agenda})
+	return statetest.Wrap(inner, statetest.Hooks{AgendaShards: s.agendaShards, Agenda: s.agenda, WithoutAgendaQueries: true})
 }
 
 func (s keysByShard) agendaShards(_ context.Context, _ string, from uint32, limit int, _ statetest.AgendaShardsFunc) (found []uint32, err error) {

@@ -2,8 +2,6 @@ package actor
 
 import (
 	"context"
-	"errors"
-	"slices"
 	"strings"
 	"time"
 
@@ -16,7 +14,6 @@ import (
 	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/commit/collection"
 	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/agenda"
 	"github.com/cajun-go/cajun/internal/task/outbox"
 	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/state"
@@ -140,111 +137,6 @@ func (in Inspector) Failing(yield func(outbox.Failing) bool) {
 			}
 		}
 	}
-}
-
-// Recalled has the ownerships that RecallFailing has searched.
-type Recalled struct{ ownerships map[uint64]bool }
-
-// RecallFailing lets Failing know the processes that have failed under an earlier owner, and whose actors this one has not loaded. It
-// searches each ownership once, reads one actor at a time, and activates none. It returns false after an error.
-func (in Inspector) RecallFailing(ctx context.Context, r *Recalled) (isComplete bool) {
-	if in.journal == nil {
-		return true
-	}
-	known := make(map[uint64]bool)
-	left := make(map[string][]*Shard)
-	for s := range in.shards {
-		if r.ownerships[s.ownership] {
-			known[s.ownership] = true
-		} else {
-			left[s.id.Kind] = append(left[s.id.Kind], s)
-		}
-	}
-	r.ownerships = known
-	for kind, shards := range left {
-		listed, err := in.shardsWithProcesses(ctx, in.Kinds[kind], kind)
-		if err != nil {
-			return false
-		}
-		for _, s := range shards {
-			if listed[s.id.Number] {
-				if err := s.recallFailing(ctx, waitsForTime); err != nil && !s.IsGone() {
-					return false
-				}
-			}
-			known[s.ownership] = true
-		}
-	}
-	return true
-}
-
-// shardsWithProcesses returns the shards of a kind that have an agenda, or none if it has no method that starts processes.
-func (in Inspector) shardsWithProcesses(ctx context.Context, h *Hosted, identity string) (map[uint32]bool, error) {
-	listed := make(map[uint32]bool)
-	if !slices.ContainsFunc(h.MethodNames(), func(name string) bool { return h.process(name) != nil }) {
-		return listed, nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
-	defer cancel()
-	for from := uint32(0); ; {
-		page, err := in.State.AgendaShards(ctx, identity, from, agenda.Page)
-		for _, number := range page {
-			listed[number] = true
-			from = number + 1
-		}
-		if err != nil || len(page) < agenda.Page {
-			return listed, err
-		}
-	}
-}
-
-// waitsForTime reports whether an actor with this agenda is only loaded when its work is due.
-func waitsForTime(a state.Agenda) bool { return a.Due > journal.AtOnce && !journal.IsUpkeep(a) }
-
-// waitsWithTrouble is waitsForTime for the actors whose agenda tells that they may have failing tasks. Older agendas do not tell that.
-func waitsWithTrouble(a state.Agenda) bool { return waitsForTime(a) && journal.MayHaveTrouble(a) }
-
-// recallFailing notes the failing tasks of the actors with some agendas.
-func (s *Shard) recallFailing(ctx context.Context, isWanted func(state.Agenda) bool) error {
-	for e, err := range s.storedAgenda {
-		if err == nil && isWanted(e.Agenda) {
-			err = s.recallFailingOf(ctx, e.Key)
-		}
-		if err != nil && !errors.Is(err, journal.ErrCorrupt) {
-			return err
-		}
-	}
-	return nil
-}
-
-// recallFailingOf notes the failing tasks of an actor, unless it is in memory, where it does that itself. The actor may have come and
-// gone during the read, so a second one confirms the note.
-func (s *Shard) recallFailingOf(ctx context.Context, key string) error {
-	var noted *journal.Actor
-	for noted != nil || s.find(key) == nil {
-		j, err := s.readStored(ctx, key)
-		if err != nil || (noted != nil && noted.Check().Version == j.Check().Version) {
-			return err
-		}
-		s.mu.Lock()
-		fails := false
-		if s.actors[key] == nil && (noted != nil || hasFailing(j)) {
-			fails = s.failing.Set(key, j, s.node.Clock)
-		}
-		s.mu.Unlock()
-		noted = j
-		if !fails {
-			break
-		}
-	}
-	return nil
-}
-
-func hasFailing(j *journal.Actor) bool {
-	for range j.Failing {
-		return true
-	}
-	return false
 }
 
 // SlowSteps calls yield for the steps of processes that have run for longer than d. kind is the identity of the actor's kind.

@@ -40,7 +40,7 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 	d := Of(from)
 	return func(yield func(DeadLetter, error) bool) {
 		var failed error
-		err := d.eachWithDeadLetters(ctx, kind, func(a state.Actor, _ uint32) bool {
+		err := d.eachWithDeadLetters(ctx, kind, func(a state.Actor) bool {
 			for row, err := range journal.ReadDeadLetters(ctx, d.State, a, 0) {
 				failed = cmp.Or(err, ctx.Err())
 				if failed != nil {
@@ -65,32 +65,46 @@ func DeadLetters(ctx context.Context, from Caller, kind string) iter.Seq2[DeadLe
 
 // CountDeadLetters returns the number of the dead letters that the actors of a kind store.
 func CountDeadLetters(ctx context.Context, from Caller, kind string) (int, error) {
-	total := 0
-	err := Of(from).eachWithDeadLetters(ctx, kind, func(_ state.Actor, n uint32) bool {
-		total += int(n)
-		return true
-	})
+	d := Of(from)
+	identity, err := d.kindWithDeadLetters(kind)
 	if err != nil {
 		return 0, err
 	}
-	return total, nil
+	total, err := state.CountDead(ctx, d.State, identity)
+	if err != nil {
+		return 0, unreadAgendas(ctx, kind, err)
+	}
+	return int(total), nil
 }
 
-// eachWithDeadLetters calls yield for each actor of a kind that has dead letters, with their number, until it returns false.
-func (d *Dispatcher) eachWithDeadLetters(ctx context.Context, kind string, yield func(state.Actor, uint32) bool) error {
+// eachWithDeadLetters calls yield for each actor of a kind that has dead letters, until it returns false.
+func (d *Dispatcher) eachWithDeadLetters(ctx context.Context, kind string, yield func(state.Actor) bool) error {
+	identity, err := d.kindWithDeadLetters(kind)
+	if err != nil {
+		return err
+	}
+	read := func(a state.Actor, _ state.Agenda) bool { return yield(a) }
+	if err := (state.AgendaFilter{HasDead: true}).Each(ctx, d.State, identity, state.Actor{}, read); err != nil {
+		return unreadAgendas(ctx, kind, err)
+	}
+	return nil
+}
+
+// kindWithDeadLetters returns the identity of a kind, or the reason why the node cannot look for its dead letters.
+func (d *Dispatcher) kindWithDeadLetters(kind string) (identity string, _ error) {
 	known, ok := d.Table.Kind(kind)
 	switch {
 	case !ok:
-		return rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind).Err()
+		return "", rpc.Refuse(connect.CodeNotFound, "no node of cluster %q has ever hosted the kind %s", d.Cluster, kind).Err()
 	case d.State == nil:
-		return rpc.FailedPrecondition("node %s has no state store to look for dead letters in: ask a node that has one, or use "+
+		return "", rpc.FailedPrecondition("node %s has no state store to look for dead letters in: ask a node that has one, or use "+
 			"WithState", d.Node).Err()
 	}
-	read := func(a state.Actor, agenda state.Agenda) bool { return agenda.Dead == 0 || yield(a, agenda.Dead) }
-	if err := state.Agendas(ctx, d.State, known.Identity, state.Actor{}, read); err != nil {
-		return rpc.CallerError(ctx, time.Time{}, rpc.Unavailable("the agendas of %s cannot be read: %v", kind, err).WithCause(err).Err())
-	}
-	return nil
+	return known.Identity, nil
+}
+
+func unreadAgendas(ctx context.Context, kind string, err error) error {
+	return rpc.CallerError(ctx, time.Time{}, rpc.Unavailable("the agendas of %s cannot be read: %v", kind, err).WithCause(err).Err())
 }
 
 // UnreadDeadLetters returns the failure for an error of journal.ReadDeadLetters.

@@ -24,7 +24,7 @@ func canInline(prepares bool, tracer pgx.QueryTracer) bool {
 type request struct {
 	sql  string
 	args []any
-	// isInline is true for a statement of this file.
+	// isInline is true for a plain statement that needs functionSettings.
 	isInline bool
 }
 

@@ -145,6 +145,31 @@ func (w *wrapper) Prune(ctx context.Context, p state.Pruning) (state.RowPosition
 	})
 }
 
+// AllowsAgendaQueries is AllowsPruning for state.AgendaFinder.
+func (w *wrapper) AllowsAgendaQueries(outer state.Store) bool {
+	return outer == w.self && !w.hooks.WithoutAgendaQueries && state.AgendaFinderOf(w.inner) != nil
+}
+
+func (w *wrapper) FindAgendas(ctx context.Context, q state.AgendaQuery) ([]state.FoundAgenda, error) {
+	inner := state.AgendaFinderOf(w.inner)
+	return result(ctx, w.hooks, Call{Method: FindAgendas}, func(ctx context.Context) ([]state.FoundAgenda, error) {
+		if w.hooks.FindAgendas != nil {
+			return w.hooks.FindAgendas(ctx, q, inner.FindAgendas)
+		}
+		return inner.FindAgendas(ctx, q)
+	})
+}
+
+func (w *wrapper) CountDead(ctx context.Context, kind string) (uint64, error) {
+	inner := state.AgendaFinderOf(w.inner)
+	return result(ctx, w.hooks, Call{Method: CountDead}, func(ctx context.Context) (uint64, error) {
+		if w.hooks.CountDead != nil {
+			return w.hooks.CountDead(ctx, kind, inner.CountDead)
+		}
+		return inner.CountDead(ctx, kind)
+	})
+}
+
 type viewer struct {
 	inner state.Viewer
 	hooks *Hooks

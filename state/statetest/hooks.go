@@ -34,6 +34,8 @@ type Hooks struct {
 	Count        func(ctx context.Context, r state.Range, next CountFunc) (int, error)
 	OpenMoment   func(ctx context.Context, next OpenMomentFunc) (state.Moment, error)
 	Prune        func(ctx context.Context, p state.Pruning, next PruneFunc) (state.RowPosition, error)
+	FindAgendas  func(ctx context.Context, q state.AgendaQuery, next FindAgendasFunc) ([]state.FoundAgenda, error)
+	CountDead    func(ctx context.Context, kind string, next CountDeadFunc) (uint64, error)
 	DropViews    func(ctx context.Context, kind string, next DropViewsFunc) error
 	Upgrade      func(ctx context.Context, converted func(actors int), next UpgradeFunc) error
 
@@ -45,6 +47,8 @@ type Hooks struct {
 
 	// WithoutPruning makes the store one that does not prune, like etcd. Actors then delete their idempotency keys themselves.
 	WithoutPruning bool
+	// WithoutAgendaQueries makes the store one that is no state.AgendaFinder. All lists then call Agenda and AgendaShards.
+	WithoutAgendaQueries bool
 }
 
 // Call describes a call for Hooks.Before and Hooks.Around.
@@ -76,6 +80,8 @@ const (
 	Count        Method = "Count"
 	OpenMoment   Method = "OpenMoment"
 	Prune        Method = "Prune"
+	FindAgendas  Method = "FindAgendas"
+	CountDead    Method = "CountDead"
 	DropViews    Method = "DropViews"
 	Upgrade      Method = "Upgrade"
 )
@@ -97,6 +103,8 @@ type (
 	CountFunc        func(ctx context.Context, r state.Range) (int, error)
 	OpenMomentFunc   func(ctx context.Context) (state.Moment, error)
 	PruneFunc        func(ctx context.Context, p state.Pruning) (state.RowPosition, error)
+	FindAgendasFunc  func(ctx context.Context, q state.AgendaQuery) ([]state.FoundAgenda, error)
+	CountDeadFunc    func(ctx context.Context, kind string) (uint64, error)
 	DropViewsFunc    func(ctx context.Context, kind string) error
 	UpgradeFunc      func(ctx context.Context, converted func(actors int)) error
 	ViewFunc         func(ctx context.Context, tables []state.Table, log *slog.Logger)

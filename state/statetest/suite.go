@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// Run checks the whole contract of state.Store, and that of state.Pruner if the store prunes.
+// Run checks the whole contract of state.Store, and those of state.Pruner and state.AgendaFinder if the store allows their use.
 // open returns a new, empty store for each subtest, and Run closes it.
 func Run(t *testing.T, open func(t testing.TB) state.Store) {
 	tests := []struct {
@@ -64,6 +64,8 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"AgendaInvalid", testAgendaInvalid},
 		{"AgendaMany", testAgendaMany},
 		{"AgendaShards", testAgendaShards},
+		{"AgendaFilters", testAgendaFilters},
+		{"AgendaQueriesInvalid", testAgendaQueriesInvalid},
 
 		{"IndexOrder", testIndexOrder},
 		{"IndexRanges", testIndexRanges},

@@ -20,6 +20,16 @@ const indexPrefix, schemaPrefix = "index/", "schema/"
 // SchemaFeature returns the feature of actors whose states were written with the schema that has this hash.
 func SchemaFeature(hash string) string { return schemaPrefix + hash }
 
+// FailingMarks is the feature of actors whose agendas tell whether they have failing tasks. Nodes pass it to Join, and do not publish it,
+// so no pass gives it. A kind has it from its creation until a node without it joins.
+const FailingMarks = "agenda/failing"
+
+// MarksFailing reports whether all actors have FailingMarks. The record of a kind without a state does not tell that.
+func (r Record) MarksFailing() bool {
+	_, complete := r.Since(FailingMarks)
+	return complete && !r.GetUnused()
+}
+
 // IsIndex reports whether a feature is an index, and returns the name of the index.
 func IsIndex(feature string) (name string, ok bool) {
 	return strings.CutPrefix(feature, indexPrefix)
@@ -73,8 +83,7 @@ func (r Record) Request(again bool) bool {
 	r.begin(nil)
 	r.Pass.Activates, r.Pass.BeganMillis = true, time.Now().UnixMilli()
 	r.Complete = slices.DeleteFunc(r.Complete, func(f *statev1.CompleteFeature) bool {
-		_, isIndex := IsIndex(f.GetName())
-		return !isIndex
+		return strings.HasPrefix(f.GetName(), schemaPrefix)
 	})
 	return true
 }

@@ -28,6 +28,16 @@ func upkeepDue(at int64, d time.Duration) int64 {
 // IsUpkeep reports whether an actor is due only because its lifetime ends, or that of its keys.
 func IsUpkeep(a state.Agenda) bool { return a.Due > AtOnce && a.Due%2 == 1 }
 
+// AgendasWithTasks selects the actors that may have a stored message, a timer or an open process.
+func AgendasWithTasks() state.AgendaFilter {
+	return state.AgendaFilter{Due: []int64{AtOnce}, DueMod4: []int64{0, troubleMark}}
+}
+
+// AgendasWithTrouble selects the actors for which MayHaveTrouble is true.
+func AgendasWithTrouble() state.AgendaFilter {
+	return state.AgendaFilter{Due: []int64{AtOnce}, DueMod4: []int64{troubleMark}}
+}
+
 // MayHaveTrouble reports whether an actor with this agenda may have a paused timer or a failing task.
 func MayHaveTrouble(a state.Agenda) bool { return a.Due == AtOnce || a.Due%4 == 2 }
 

@@ -61,8 +61,8 @@ func (it *items) heldDue() int64 {
 	return heldDue
 }
 
-// MayBeHeld reports whether an actor with this agenda may have a hold. It is due at once while it has work that no hold stops.
-func MayBeHeld(a state.Agenda) bool { return a.Due == heldDue || a.Due == AtOnce }
+// AgendasWithHolds selects the actors that may have a hold. Such an actor is due at once while it has work that no hold stops.
+func AgendasWithHolds() state.AgendaFilter { return state.AgendaFilter{Due: []int64{heldDue, AtOnce}} }
 
 // HoldIn returns the hold of a stored actor, or nil. If that has an Unpacking, the actor is only a part of what it will be.
 func HoldIn(stored state.Snapshot) *statev1.Hold {

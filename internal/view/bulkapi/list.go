@@ -268,11 +268,11 @@ func (s *Service) mayBeHeld(ctx context.Context, all []placement.KindInfo, of *a
 		case of.GetName() != "":
 			from.Shard = idOf(k, of.GetName()).Shard
 		}
-		err := state.Agendas(ctx, s.node.State, k.Identity, from, func(id state.Actor, agenda state.Agenda) bool {
+		err := journal.AgendasWithHolds().Each(ctx, s.node.State, k.Identity, from, func(id state.Actor, _ state.Agenda) bool {
 			if of.GetName() != "" && id.Shard != from.Shard {
 				return false
 			}
-			if journal.MayBeHeld(agenda) && (of.GetName() == "" || state.HomeOf(id.Key) == of.GetName()) {
+			if of.GetName() == "" || state.HomeOf(id.Key) == of.GetName() {
 				found = append(found, id)
 			}
 			if len(found) == pageActors || time.Since(began) > pageTime {

@@ -74,8 +74,9 @@ func (c *Cluster) eachDeadActor(ctx context.Context, kind, key, token string, yi
 	if fail != nil {
 		return fail
 	}
-	if c.State == nil { // agendas knows whether that is an error
-		return c.agendas(ctx, kind, from.actor, nil)
+	if c.State == nil {
+		_, fail = c.kindsWithAgendas(kind) // it knows whether that is an error
+		return fail
 	}
 	if key != "" {
 		id, fail := c.actorID(kind, key)
@@ -97,10 +98,7 @@ func (c *Cluster) eachDeadActor(ctx context.Context, kind, key, token string, yi
 		}
 	}
 	var failed *rpc.Failure
-	fail = c.agendas(ctx, kind, from.actor, func(a state.Actor, agenda state.Agenda) (more bool) {
-		if agenda.Dead == 0 {
-			return true
-		}
+	fail = c.agendas(ctx, kind, from.actor, state.AgendaFilter{HasDead: true}, func(a state.Actor) (more bool) {
 		more, failed = yield(deadPlace{actor: a})
 		return more && failed == nil
 	})
@@ -148,11 +146,19 @@ func (c *Cluster) countDeadLetters(ctx context.Context, kind, key string) (*uint
 		reply, fail := c.actor(ctx, kind, key)
 		return new(max(reply.GetDeadLetterCount(), uint64(len(reply.GetDeadLetters())))), fail
 	}
-	total := new(uint64)
-	return total, c.agendas(ctx, kind, state.Actor{}, func(_ state.Actor, agenda state.Agenda) bool {
-		*total += uint64(agenda.Dead)
-		return true
-	})
+	kinds, fail := c.kindsWithAgendas(kind)
+	if fail != nil {
+		return nil, fail
+	}
+	var total uint64
+	for _, info := range kinds {
+		n, err := state.CountDead(ctx, c.State, info.Identity)
+		if err != nil {
+			return nil, unreadAgendas(info.Identity, err)
+		}
+		total += n
+	}
+	return &total, nil
 }
 
 // addDeadLetters adds the first dead letters of an actor to its description, and the number of all.

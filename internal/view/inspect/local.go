@@ -173,6 +173,8 @@ func (l *Local) answer(ctx context.Context, request proto.Message) (proto.Messag
 		return l.failing(ctx), nil
 	case *adminv1.ReadProcesses:
 		return l.readProcesses(ctx, r)
+	case *adminv1.ReadProcessBatch:
+		return l.readProcessBatch(ctx, r), nil
 	case *adminv1.GetProcessRequest:
 		return l.getProcess(ctx, r, false)
 	case *adminv1.GetProcessWithResults:

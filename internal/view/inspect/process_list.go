@@ -65,10 +65,16 @@ func (s statuses) reach(part adminv1.ProcessPosition_Part) bool {
 	})
 }
 
-// fit reports whether an actor with this agenda may have selected processes. The removal of ended ones can be any sort of work.
-func (s statuses) fit(a state.Agenda) bool {
-	return s.reach(adminv1.ProcessPosition_PART_ENDED) || (s.reach(adminv1.ProcessPosition_PART_DEAD) && a.Dead > 0) ||
-		(s.reach(adminv1.ProcessPosition_PART_UNSPECIFIED) && a.Due != 0 && !journal.IsUpkeep(a))
+// agendas selects the actors that may have selected processes.
+func (s statuses) agendas() (f state.AgendaFilter) {
+	if s.reach(adminv1.ProcessPosition_PART_ENDED) {
+		return f // all, because the removal of ended processes can be any sort of work
+	}
+	if s.reach(adminv1.ProcessPosition_PART_UNSPECIFIED) {
+		f = journal.AgendasWithTasks()
+	}
+	f.HasDead = s.reach(adminv1.ProcessPosition_PART_DEAD)
+	return f
 }
 
 // processPage collects a reply of ListProcesses.
@@ -153,7 +159,6 @@ func (p *processPage) isInActor() bool {
 // fill adds processes until the page is full, and reports whether others may follow.
 func (p *processPage) fill(ctx context.Context) (hasMore bool, fail *rpc.Failure) {
 	began := time.Now()
-	asked := 0
 	if p.isInActor() {
 		if fail := p.addActor(ctx); fail != nil || p.isInActor() || p.request.GetKey() != "" {
 			return p.isInActor(), fail
@@ -163,23 +168,35 @@ func (p *processPage) fill(ctx context.Context) (hasMore bool, fail *rpc.Failure
 	if key := p.at.GetKey(); key != "" {
 		after = state.Actor{Shard: state.Shard{Kind: p.info.Identity, Number: p.info.ShardOf(key)}, Key: key}
 	}
-	var failed *rpc.Failure
-	fail = p.agendas(ctx, p.info.Identity, after, func(a state.Actor, agenda state.Agenda) bool {
-		fits := statuses(p.request.GetStatuses()).fit(agenda)
-		hasMore = fits && (p.room() <= 0 || asked == maxPage)
-		if hasMore {
-			return false
+	actors, hasMore, fail := p.nextActors(ctx, p.info.Identity, after, statuses(p.request.GetStatuses()).agendas())
+	if fail != nil {
+		return false, fail
+	}
+
+	var ahead map[string]*adminv1.ReadProcessesReply
+	nextBatch := 1 // the first actor tells how many others a page needs
+	for i, a := range actors {
+		isLate := i > 0 && time.Since(began) > processPageTime
+		if p.room() <= 0 || isLate {
+			return true, nil
 		}
-		p.at = (&adminv1.ProcessPosition{Key: a.Key})
-		if fits {
-			asked, failed = asked+1, p.addActor(ctx)
-		} else {
-			p.at.Part = adminv1.ProcessPosition_PART_BEHIND
+		if i == nextBatch {
+			needed := p.room() * i / max(len(p.list), 1)
+			nextBatch = min(i+max(needed, 1), len(actors))
+			ahead = p.readBatch(ctx, actors[i:nextBatch])
 		}
-		hasMore = p.isInActor() || time.Since(began) > processPageTime
-		return !hasMore && failed == nil
-	})
-	return hasMore, cmp.Or(failed, fail)
+
+		p.at = &adminv1.ProcessPosition{Key: a.Key}
+		if reply := ahead[a.Key]; reply != nil && len(reply.GetProcesses()) <= p.room() {
+			p.add(reply)
+		} else if fail := p.addActor(ctx); fail != nil {
+			return false, fail
+		}
+		if p.isInActor() {
+			return true, nil
+		}
+	}
+	return hasMore, nil
 }
 
 // addActor adds the next processes of the actor at the position, and moves the position behind them. A list of a kind skips an actor
@@ -201,13 +218,19 @@ func (p *processPage) addActor(ctx context.Context) *rpc.Failure {
 	} else if fail != nil {
 		reply, p.skipped = nil, append(p.skipped, &adminv1.SkippedActor{Key: key, Error: rpc.CutText(fail.Message, maxSkipText)})
 	}
+	p.add(reply)
+	return nil
+}
+
+// add adds the reply for the actor at the position, which may be nil, and moves the position behind its processes.
+func (p *processPage) add(reply *adminv1.ReadProcessesReply) {
+	key := p.at.GetKey()
 	for _, process := range reply.GetProcesses() {
 		process.Kind = p.info.Identity
 		process.Key = key
 		p.list = append(p.list, process)
 	}
 	p.at = cmp.Or(reply.GetNext(), &adminv1.ProcessPosition{Key: key, Part: adminv1.ProcessPosition_PART_BEHIND})
-	return nil
 }
 
 // withBusySteps removes the steps of a process that a list does not show.

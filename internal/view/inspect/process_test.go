@@ -86,7 +86,7 @@ func TestAgendasThatAListReads(t *testing.T) {
 		{statuses{adminv1.Process_STATUS_WAITING}, state.Agenda{Dead: 1}, false},
 		{statuses{adminv1.Process_STATUS_ENDED}, state.Agenda{Due: upkeep}, true},
 	} {
-		if tt.wanted.fit(tt.agenda) != tt.fits {
+		if tt.wanted.agendas().Selects(tt.agenda) != tt.fits {
 			t.Errorf("a list of %v reads an actor with %+v: %t", tt.wanted, tt.agenda, !tt.fits)
 		}
 	}

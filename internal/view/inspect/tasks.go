@@ -1,7 +1,6 @@
 package inspect
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strconv"
@@ -25,6 +24,9 @@ import (
 
 // changeTimeout bounds one change of an actor, which waits for the handler that runs.
 const changeTimeout = 10 * time.Second
+
+// actorsAtOnce is how many actors a list asks their owners for at the same time. It is below maxRequests, also for a few lists.
+const actorsAtOnce = 16
 
 // pageToken returns the position of an actor in the list of all agendas, which is ordered by kind, shard and key.
 func pageToken(a state.Actor) string {
@@ -58,18 +60,25 @@ func (l *Local) kinds(name string) ([]placement.KindInfo, *rpc.Failure) {
 	return l.Table.Kinds(), nil
 }
 
-// agendas calls yield for the agendas after an actor, until yield returns false.
-func (l *Local) agendas(
-	ctx context.Context, kind string, after state.Actor, yield func(state.Actor, state.Agenda) bool,
-) *rpc.Failure {
+// kindsWithAgendas is kinds for a search of the state store.
+func (l *Local) kindsWithAgendas(name string) ([]placement.KindInfo, *rpc.Failure) {
 	if own := l.View.Find(l.Session.ID()); l.State == nil && own != nil && !own.ClientOnly {
-		return nil // a node without a state store has no actors that store messages, and neither have the others
+		return nil, nil // a node without a state store has no actors that store messages, and neither have the others
 	}
 	if l.State == nil {
-		return rpc.FailedPrecondition("node %s has no state store to look for stored messages in: ask a node that has one",
+		return nil, rpc.FailedPrecondition("node %s has no state store to look for stored messages in: ask a node that has one",
 			l.Node)
 	}
-	kinds, fail := l.kinds(kind)
+	return l.kinds(name)
+}
+
+func unreadAgendas(kind string, err error) *rpc.Failure {
+	return rpc.Unavailable("the agendas of %s cannot be read: %v", kind, err).WithCause(err)
+}
+
+// agendas calls yield for the actors after one whose agendas a filter selects, until yield returns false.
+func (l *Local) agendas(ctx context.Context, kind string, after state.Actor, filter state.AgendaFilter, yield func(state.Actor) bool) *rpc.Failure {
+	kinds, fail := l.kindsWithAgendas(kind)
 	if fail != nil {
 		return fail
 	}
@@ -81,12 +90,12 @@ func (l *Local) agendas(
 		if info.Identity != after.Shard.Kind {
 			after = state.Actor{}
 		}
-		err := state.Agendas(ctx, l.State, info.Identity, after, func(a state.Actor, agenda state.Agenda) bool {
-			more = yield(a, agenda)
+		err := filter.Each(ctx, l.State, info.Identity, after, func(a state.Actor, _ state.Agenda) bool {
+			more = yield(a)
 			return more
 		})
 		if err != nil {
-			return rpc.Unavailable("the agendas of %s cannot be read: %v", info.Identity, err).WithCause(err)
+			return unreadAgendas(info.Identity, err)
 		}
 		if !more {
 			return nil
@@ -95,59 +104,58 @@ func (l *Local) agendas(
 	return nil
 }
 
-// listStored calls add with the actors after a page token that fits selects, until there are enough entries. It returns
-// the next page token. add returns the number of entries that it has added.
-func (c *Cluster) listStored(
-	ctx context.Context, kind, token string, size uint32, fits func(state.Agenda) bool,
-	add func(*adminv1.GetActorResponse) int,
-) (next string, err error) {
-	after, fail := parsePageToken(token)
-	if fail != nil {
-		return "", fail.Err()
-	}
-	have := 0
-	asked := 0
-	last := after
-	var failed *rpc.Failure
-	fail = c.agendas(ctx, kind, after, func(a state.Actor, agenda state.Agenda) bool {
-		if !fits(agenda) {
-			return true
+// nextActors returns the first actors of agendas, at most maxPage. hasMore is true if others follow.
+func (l *Local) nextActors(ctx context.Context, kind string, after state.Actor, filter state.AgendaFilter) (
+	actors []state.Actor, hasMore bool, fail *rpc.Failure,
+) {
+	fail = l.agendas(ctx, kind, after, filter, func(a state.Actor) bool {
+		hasMore = len(actors) == maxPage
+		if !hasMore {
+			actors = append(actors, a)
 		}
-		asked++
-		if have >= int(pageSize(size)) || asked > maxPage {
-			next = pageToken(last)
-			return false
-		}
-		var reply *adminv1.GetActorResponse
-		reply, failed = c.actor(ctx, a.Shard.Kind, a.Key)
-		if failed != nil {
-			return false
-		}
-		have += add(reply)
-		last = a
-		return true
+		return !hasMore
 	})
-	fail = cmp.Or(failed, fail)
-	if fail != nil {
-		return "", fail.Err()
-	}
-	return next, nil
+	return actors, hasMore, fail
 }
 
 // ListTimers implements the API.
 func (c *Cluster) ListTimers(ctx context.Context, r *adminv1.ListTimersRequest) (*adminv1.ListTimersResponse, error) {
+	after, fail := parsePageToken(r.GetPageToken())
+	if fail != nil {
+		return nil, fail.Err()
+	}
+	filter := journal.AgendasWithTasks()
+	if r.GetPaused() {
+		filter = journal.AgendasWithTrouble()
+	}
+	actors, hasMore, fail := c.nextActors(ctx, r.GetKind(), after, filter)
+	if fail != nil {
+		return nil, fail.Err()
+	}
+
+	type result struct {
+		timers []*adminv1.Timer
+		fail   *rpc.Failure
+	}
+	read := func(a state.Actor) result {
+		shown, fail := c.actor(ctx, a.Shard.Kind, a.Key)
+		return result{slices.DeleteFunc(shown.GetTimers(), func(t *adminv1.Timer) bool { return r.GetPaused() && !t.GetPaused() }), fail}
+	}
 	reply := new(adminv1.ListTimersResponse)
-	next, err := c.listStored(ctx, r.GetKind(), r.GetPageToken(), r.GetPageSize(),
-		func(a state.Agenda) bool {
-			return a.Due != 0 && !journal.IsUpkeep(a) && (!r.GetPaused() || journal.MayHaveTrouble(a))
-		},
-		func(a *adminv1.GetActorResponse) int {
-			timers := slices.DeleteFunc(a.GetTimers(), func(t *adminv1.Timer) bool { return r.GetPaused() && !t.GetPaused() })
-			reply.Timers = append(reply.Timers, timers...)
-			return len(timers)
-		})
-	reply.NextPageToken = next
-	return reply, err
+	for i, found := range readAhead(actors, actorsAtOnce, read) {
+		if found.fail != nil {
+			return nil, found.fail.Err()
+		}
+		reply.Timers = append(reply.Timers, found.timers...)
+
+		isLast := i == len(actors)-1
+		isFull := len(reply.Timers) >= int(pageSize(r.GetPageSize()))
+		if (isLast && hasMore) || (!isLast && isFull) {
+			reply.NextPageToken = pageToken(actors[i])
+			break
+		}
+	}
+	return reply, nil
 }
 
 // ChangeTimer implements the API.

@@ -125,7 +125,7 @@ func (x ProcessPosition_Part) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ProcessPosition_Part.Descriptor instead.
 func (ProcessPosition_Part) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{20, 0}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{22, 0}
 }
 
 // NodeEvents asks a node for its events.
@@ -1479,6 +1479,121 @@ func (x *ReadProcessesReply) GetNext() *ProcessPosition {
 	return nil
 }
 
+// ReadProcessBatch is ReadProcesses for the first processes of several actors with one owner.
+type ReadProcessBatch struct {
+	state    protoimpl.MessageState `protogen:"open.v1"`
+	Kind     string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Keys     []string               `protobuf:"bytes,2,rep,name=keys,proto3" json:"keys,omitempty"`
+	Statuses []Process_Status       `protobuf:"varint,3,rep,packed,name=statuses,proto3,enum=cajun.admin.v1.Process_Status" json:"statuses,omitempty"`
+	// The maximum number of processes of all actors together.
+	Limit         uint32 `protobuf:"varint,4,opt,name=limit,proto3" json:"limit,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadProcessBatch) Reset() {
+	*x = ReadProcessBatch{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[20]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadProcessBatch) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadProcessBatch) ProtoMessage() {}
+
+func (x *ReadProcessBatch) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[20]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadProcessBatch.ProtoReflect.Descriptor instead.
+func (*ReadProcessBatch) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{20}
+}
+
+func (x *ReadProcessBatch) GetKind() string {
+	if x != nil {
+		return x.Kind
+	}
+	return ""
+}
+
+func (x *ReadProcessBatch) GetKeys() []string {
+	if x != nil {
+		return x.Keys
+	}
+	return nil
+}
+
+func (x *ReadProcessBatch) GetStatuses() []Process_Status {
+	if x != nil {
+		return x.Statuses
+	}
+	return nil
+}
+
+func (x *ReadProcessBatch) GetLimit() uint32 {
+	if x != nil {
+		return x.Limit
+	}
+	return 0
+}
+
+type ReadProcessBatchReply struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Lacks the actors that the node could not read in time, or whose processes exceed the limit.
+	ByKey         map[string]*ReadProcessesReply `protobuf:"bytes,1,rep,name=by_key,json=byKey,proto3" json:"by_key,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ReadProcessBatchReply) Reset() {
+	*x = ReadProcessBatchReply{}
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[21]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ReadProcessBatchReply) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ReadProcessBatchReply) ProtoMessage() {}
+
+func (x *ReadProcessBatchReply) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[21]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ReadProcessBatchReply.ProtoReflect.Descriptor instead.
+func (*ReadProcessBatchReply) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{21}
+}
+
+func (x *ReadProcessBatchReply) GetByKey() map[string]*ReadProcessesReply {
+	if x != nil {
+		return x.ByKey
+	}
+	return nil
+}
+
 // ProcessPosition is a position in the processes of a kind. A page token has it in encrypted form.
 type ProcessPosition struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1492,7 +1607,7 @@ type ProcessPosition struct {
 
 func (x *ProcessPosition) Reset() {
 	*x = ProcessPosition{}
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1504,7 +1619,7 @@ func (x *ProcessPosition) String() string {
 func (*ProcessPosition) ProtoMessage() {}
 
 func (x *ProcessPosition) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_node_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_node_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1517,7 +1632,7 @@ func (x *ProcessPosition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessPosition.ProtoReflect.Descriptor instead.
 func (*ProcessPosition) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{20}
+	return file_cajun_admin_v1_node_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ProcessPosition) GetKey() string {
@@ -1653,7 +1768,18 @@ const file_cajun_admin_v1_node_proto_rawDesc = "" +
 	"\x05limit\x18\x04 \x01(\rR\x05limit\"\x80\x01\n" +
 	"\x12ReadProcessesReply\x125\n" +
 	"\tprocesses\x18\x01 \x03(\v2\x17.cajun.admin.v1.ProcessR\tprocesses\x123\n" +
-	"\x04next\x18\x02 \x01(\v2\x1f.cajun.admin.v1.ProcessPositionR\x04next\"\xc1\x01\n" +
+	"\x04next\x18\x02 \x01(\v2\x1f.cajun.admin.v1.ProcessPositionR\x04next\"\x8c\x01\n" +
+	"\x10ReadProcessBatch\x12\x12\n" +
+	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x12\n" +
+	"\x04keys\x18\x02 \x03(\tR\x04keys\x12:\n" +
+	"\bstatuses\x18\x03 \x03(\x0e2\x1e.cajun.admin.v1.Process.StatusR\bstatuses\x12\x14\n" +
+	"\x05limit\x18\x04 \x01(\rR\x05limit\"\xbe\x01\n" +
+	"\x15ReadProcessBatchReply\x12G\n" +
+	"\x06by_key\x18\x01 \x03(\v20.cajun.admin.v1.ReadProcessBatchReply.ByKeyEntryR\x05byKey\x1a\\\n" +
+	"\n" +
+	"ByKeyEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x128\n" +
+	"\x05value\x18\x02 \x01(\v2\".cajun.admin.v1.ReadProcessesReplyR\x05value:\x028\x01\"\xc1\x01\n" +
 	"\x0fProcessPosition\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x128\n" +
 	"\x04part\x18\x02 \x01(\x0e2$.cajun.admin.v1.ProcessPosition.PartR\x04part\x12\x14\n" +
@@ -1678,7 +1804,7 @@ func file_cajun_admin_v1_node_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_node_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 21)
+var file_cajun_admin_v1_node_proto_msgTypes = make([]protoimpl.MessageInfo, 24)
 var file_cajun_admin_v1_node_proto_goTypes = []any{
 	(ReadHome_Purpose)(0),         // 0: cajun.admin.v1.ReadHome.Purpose
 	(ProcessPosition_Part)(0),     // 1: cajun.admin.v1.ProcessPosition.Part
@@ -1702,17 +1828,20 @@ var file_cajun_admin_v1_node_proto_goTypes = []any{
 	(*HomeToken)(nil),             // 19: cajun.admin.v1.HomeToken
 	(*ReadProcesses)(nil),         // 20: cajun.admin.v1.ReadProcesses
 	(*ReadProcessesReply)(nil),    // 21: cajun.admin.v1.ReadProcessesReply
-	(*ProcessPosition)(nil),       // 22: cajun.admin.v1.ProcessPosition
-	(*Event)(nil),                 // 23: cajun.admin.v1.Event
-	(*GetProcessRequest)(nil),     // 24: cajun.admin.v1.GetProcessRequest
-	(*HomeKind)(nil),              // 25: cajun.admin.v1.HomeKind
-	(Process_Status)(0),           // 26: cajun.admin.v1.Process.Status
-	(*Process)(nil),               // 27: cajun.admin.v1.Process
+	(*ReadProcessBatch)(nil),      // 22: cajun.admin.v1.ReadProcessBatch
+	(*ReadProcessBatchReply)(nil), // 23: cajun.admin.v1.ReadProcessBatchReply
+	(*ProcessPosition)(nil),       // 24: cajun.admin.v1.ProcessPosition
+	nil,                           // 25: cajun.admin.v1.ReadProcessBatchReply.ByKeyEntry
+	(*Event)(nil),                 // 26: cajun.admin.v1.Event
+	(*GetProcessRequest)(nil),     // 27: cajun.admin.v1.GetProcessRequest
+	(*HomeKind)(nil),              // 28: cajun.admin.v1.HomeKind
+	(Process_Status)(0),           // 29: cajun.admin.v1.Process.Status
+	(*Process)(nil),               // 30: cajun.admin.v1.Process
 }
 var file_cajun_admin_v1_node_proto_depIdxs = []int32{
-	23, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
-	23, // 1: cajun.admin.v1.NodeEventsReply.changes:type_name -> cajun.admin.v1.Event
-	24, // 2: cajun.admin.v1.GetProcessWithResults.request:type_name -> cajun.admin.v1.GetProcessRequest
+	26, // 0: cajun.admin.v1.NodeEventsReply.events:type_name -> cajun.admin.v1.Event
+	26, // 1: cajun.admin.v1.NodeEventsReply.changes:type_name -> cajun.admin.v1.Event
+	27, // 2: cajun.admin.v1.GetProcessWithResults.request:type_name -> cajun.admin.v1.GetProcessRequest
 	7,  // 3: cajun.admin.v1.TakeTrafficReply.kinds:type_name -> cajun.admin.v1.KindTraffic
 	11, // 4: cajun.admin.v1.FindActorsReply.found:type_name -> cajun.admin.v1.FoundActor
 	10, // 5: cajun.admin.v1.FindActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
@@ -1723,19 +1852,22 @@ var file_cajun_admin_v1_node_proto_depIdxs = []int32{
 	10, // 10: cajun.admin.v1.ReadActorsReply.building:type_name -> cajun.admin.v1.IndexProgress
 	18, // 11: cajun.admin.v1.ReadHome.position:type_name -> cajun.admin.v1.HomePosition
 	0,  // 12: cajun.admin.v1.ReadHome.purpose:type_name -> cajun.admin.v1.ReadHome.Purpose
-	25, // 13: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
+	28, // 13: cajun.admin.v1.ReadHomeReply.counts:type_name -> cajun.admin.v1.HomeKind
 	18, // 14: cajun.admin.v1.ReadHomeReply.next:type_name -> cajun.admin.v1.HomePosition
 	18, // 15: cajun.admin.v1.HomeToken.position:type_name -> cajun.admin.v1.HomePosition
-	22, // 16: cajun.admin.v1.ReadProcesses.position:type_name -> cajun.admin.v1.ProcessPosition
-	26, // 17: cajun.admin.v1.ReadProcesses.statuses:type_name -> cajun.admin.v1.Process.Status
-	27, // 18: cajun.admin.v1.ReadProcessesReply.processes:type_name -> cajun.admin.v1.Process
-	22, // 19: cajun.admin.v1.ReadProcessesReply.next:type_name -> cajun.admin.v1.ProcessPosition
-	1,  // 20: cajun.admin.v1.ProcessPosition.part:type_name -> cajun.admin.v1.ProcessPosition.Part
-	21, // [21:21] is the sub-list for method output_type
-	21, // [21:21] is the sub-list for method input_type
-	21, // [21:21] is the sub-list for extension type_name
-	21, // [21:21] is the sub-list for extension extendee
-	0,  // [0:21] is the sub-list for field type_name
+	24, // 16: cajun.admin.v1.ReadProcesses.position:type_name -> cajun.admin.v1.ProcessPosition
+	29, // 17: cajun.admin.v1.ReadProcesses.statuses:type_name -> cajun.admin.v1.Process.Status
+	30, // 18: cajun.admin.v1.ReadProcessesReply.processes:type_name -> cajun.admin.v1.Process
+	24, // 19: cajun.admin.v1.ReadProcessesReply.next:type_name -> cajun.admin.v1.ProcessPosition
+	29, // 20: cajun.admin.v1.ReadProcessBatch.statuses:type_name -> cajun.admin.v1.Process.Status
+	25, // 21: cajun.admin.v1.ReadProcessBatchReply.by_key:type_name -> cajun.admin.v1.ReadProcessBatchReply.ByKeyEntry
+	1,  // 22: cajun.admin.v1.ProcessPosition.part:type_name -> cajun.admin.v1.ProcessPosition.Part
+	21, // 23: cajun.admin.v1.ReadProcessBatchReply.ByKeyEntry.value:type_name -> cajun.admin.v1.ReadProcessesReply
+	24, // [24:24] is the sub-list for method output_type
+	24, // [24:24] is the sub-list for method input_type
+	24, // [24:24] is the sub-list for extension type_name
+	24, // [24:24] is the sub-list for extension extendee
+	0,  // [0:24] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_node_proto_init() }
@@ -1752,7 +1884,7 @@ func file_cajun_admin_v1_node_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_node_proto_rawDesc), len(file_cajun_admin_v1_node_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   21,
+			NumMessages:   24,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

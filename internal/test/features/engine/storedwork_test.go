@@ -176,9 +176,9 @@ func TestChangedRequestWithoutWork(t *testing.T) {
 // heldStore returns a store that calls hold after each search for work.
 func heldStore(inner state.Store, hold func()) state.Store {
 	return statetest.Wrap(inner, statetest.Hooks{
-		AgendaShards: func(ctx context.Context, kind string, from uint32, limit int, next statetest.AgendaShardsFunc) ([]uint32, error) {
+		FindAgendas: func(ctx context.Context, q state.AgendaQuery, next statetest.FindAgendasFunc) ([]state.FoundAgenda, error) {
 			defer hold()
-			return next(ctx, kind, from, limit)
+			return next(ctx, q)
 		},
 	})
 }
@@ -217,7 +217,7 @@ func TestOtherNodeStartsDuringCount(t *testing.T) {
 // silentAgendas returns a store that never answers a search for work.
 func silentAgendas(inner state.Store) state.Store {
 	return statetest.Wrap(inner, statetest.Hooks{Before: func(ctx context.Context, call statetest.Call) error {
-		if call.Method != statetest.AgendaShards {
+		if call.Method != statetest.FindAgendas {
 			return nil
 		}
 		<-ctx.Done()

@@ -30,7 +30,7 @@ func TestHeldMessagesKeepTheirOrder(t *testing.T) {
 		w.want(done, "acme/1", w.dump("acme/1", replace)...)
 		w.run("acme/1", w.tell("acme/9", digit(3)))
 		w.restartOwner("acme/1")
-		if entries := must(w.store.Agenda(neutral.Context(t), w.id("acme/1").Shard, "", 1)); len(entries) == 0 || !journal.MayBeHeld(entries[0].Agenda) {
+		if entries := must(w.store.Agenda(neutral.Context(t), w.id("acme/1").Shard, "", 1)); len(entries) == 0 || !journal.AgendasWithHolds().Selects(entries[0].Agenda) {
 			t.Errorf("the agenda does not list the held actor: %v", entries)
 		}
 		w.wantCents("acme/9", 0)
