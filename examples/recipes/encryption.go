@@ -146,6 +146,17 @@ func (e encrypted) Limits() state.Limits {
 func (encrypted) AllowsRows(state.Store) bool      { return true }
 func (encrypted) AllowsBulkReads(state.Store) bool { return true }
 
+// Agendas are not encrypted. These methods let "cajun status" search them in the inner store, instead of shard by shard.
+func (e encrypted) AllowsAgendaQueries(state.Store) bool { return state.AgendaFinderOf(e.Store) != nil }
+
+func (e encrypted) FindAgendas(ctx context.Context, q state.AgendaQuery) ([]state.FoundAgenda, error) {
+	return state.AgendaFinderOf(e.Store).FindAgendas(ctx, q)
+}
+
+func (e encrypted) CountDead(ctx context.Context, kind string) (uint64, error) {
+	return state.CountDead(ctx, e.Store, kind)
+}
+
 func (e encrypted) Load(ctx context.Context, a state.Actor, f state.Fence) (state.Snapshot, error) {
 	return decrypting{e.Store, e.ring}.Load(ctx, a, f)
 }

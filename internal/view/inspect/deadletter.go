@@ -182,10 +182,11 @@ func (l *Local) addDeadLetters(ctx context.Context, reply *adminv1.GetActorRespo
 func describeDeadLetter(of state.Actor, row *statev1.StoredTask) *adminv1.DeadLetter {
 	m := row.GetMessage()
 	retry := row.GetRetry()
+	isUnanswered := retry.GetMaybe() && !isProcess(row) // a process has the flag after each failure, and awaits no answer
 	return &adminv1.DeadLetter{
 		Kind: of.Shard.Kind, Key: of.Key, Id: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
 		Error: retry.GetReason(), Attempts: retry.GetAttempts(), Since: timestamppb.New(time.UnixMilli(row.GetSince())),
-		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: retry.GetMaybe(), BlocksQueue: retry.GetBlocks(),
+		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: isUnanswered, BlocksQueue: retry.GetBlocks(),
 	}
 }
 

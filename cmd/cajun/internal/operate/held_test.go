@@ -86,6 +86,17 @@ func TestSeveralKindsAreOneRestore(t *testing.T) {
 	c.wantDone("a", 1, 2)
 }
 
+func TestHeldJobIsNotRunning(t *testing.T) {
+	c, _, _ := startImports(t)
+	c.Change(func(code *queues.Code) {
+		code.Job = func(context.Context, queues.Run) error { return context.DeadlineExceeded }
+	})
+	c.send(c.worker("a").StrictProcess, 1)
+	c.Advance(time.Second)
+	c.step(queuesv1cajun.WorkerKind, "a", statev1.ImportStep_ACTION_HOLD)
+	c.want(0, "processes Worker/a", `StrictProcess \d+ \S+ ago waits, because an import holds its actor`)
+}
+
 func TestUnfinishedRestoreIsShown(t *testing.T) {
 	c, invoices, file := startImports(t)
 	invoices.Run(t, tenantsv1cajun.NewInvoicePid(c.client, "acme/1"), homeadmin.Add(1))

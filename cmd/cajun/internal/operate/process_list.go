@@ -80,11 +80,7 @@ func printProcessList(s *session, request *adminv1.ListProcessesRequest, most li
 		for _, step := range p.GetSteps() {
 			names = append(names, cmp.Or(step.GetName(), "(hidden)"))
 		}
-		id := ""
-		if p.GetNumber() != 0 {
-			id = fmt.Sprint(p.GetNumber())
-		}
-		t.Row(actorName(p.GetKind(), p.GetKey()), withVersion(p), id, c.age(p.GetStarted())+" ago",
+		t.Row(actorName(p.GetKind(), p.GetKey()), withVersion(p), processID(p), c.age(p.GetStarted())+" ago",
 			human.Cut(human.Clean(strings.Join(names, ", ")), 40), c.processStatus(p))
 	}
 	if s.output != asJSON && list.GetNextPageToken() != "" { // the token does not tell whether a further process matches

@@ -41,7 +41,7 @@ the workflow goes on before you confirm.`,
 		},
 		ValidArgsFunction: g.complete(suggestActors, suggestProcesses),
 		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
-			number, name, _, err := openProcess(s, kind, key, args[1])
+			number, name, _, err := openProcess(s, kind, key, args[1], hasBegun)
 			if err != nil {
 				return err
 			}

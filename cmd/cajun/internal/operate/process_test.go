@@ -200,7 +200,7 @@ func TestTimeline(t *testing.T) {
 		`\n \[0\] slow sleep \S+ \S+ not needed\n \[1\] fast sleep \S+ 1m\S* done`, "rest sleep .*ends at the latest in 4d")
 	c.want(0, "processes show Account/results-1 Work --token data,hidden", `list step .*result: \[{.*"owner":"Ada"`, `text step .*2J`, "!\u009b")
 	c.want(0, "processes show Account/results-1 Work -o json", "!1234567890", `"status": "STATUS_NOT_NEEDED"`)
-	c.want(0, "processes Account/results-1", `slow \S+ ago not needed`, "!timed out", "!Ada")
+	c.want(0, "processes Account/results-1", `slow - \S+ ago not needed`, "!timed out", "!Ada")
 	c.want(0, "processes show Account/long-1 Work", `\(131 earlier steps\).*\n131 turn `)
 	c.want(0, "processes show Account/long-1 Work -L 220", `\(11 earlier steps\).*\n11 turn (?s:.*)\n30 turn .*\n31 turn `)
 	list := c.want(0, "processes Account --status dead")
@@ -281,8 +281,8 @@ func TestCompensate(t *testing.T) {
 	api := adminfake.New()
 	start(t, api)
 	c := queueCluster{t: t}
-	c.want(1, "processes cancel Account/acc-1 Fulfil --compensate", "add --yes")
-	c.want(0, "processes cancel Account/acc-1 Fulfil --compensate --yes", "ends when its compensations have run")
+	c.want(1, "processes cancel Account/acc-1 4 --compensate", "add --yes")
+	c.want(0, "processes cancel Account/acc-1 4 --compensate --yes", "ends when its compensations have run")
 	c.want(2, "processes retry Account/acc-1 Fulfil --compensate")
 	if got := api.Changes(); !slices.Equal(got, []string{"compensate bank.v1.Account/acc-1/4"}) {
 		t.Errorf("the changes are %q", got)

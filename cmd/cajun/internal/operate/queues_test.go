@@ -100,7 +100,7 @@ func TestBlockedQueue(t *testing.T) {
 	c.want(0, "waiting -o json", `"status": "blocked"`, `"command": "cajun queues retry queues.v1.Worker/w StrictProcess"`)
 	c.want(0, "waiting --token changes", `Worker/\(hidden\) StrictProcess`, `!\b410\b`, "!next:")
 	c.want(0, "dead", " "+first+` .* 3d 1 - \(blocks its queue\)`)
-	c.want(0, "processes Worker/w", "StrictProcess 3d ago dead letter")
+	c.want(0, "processes Worker/w", `StrictProcess \d+ 3d ago dead letter`)
 	c.want(0, "show Worker/w", `\n StrictProcess 3 3d 0 10/1s 1 `+blocked, `\n Loose 0 - 0 - - empty\n`)
 	c.want(0, "queues Worker/w --method StrictProcess -o json", `"length": "3"`, `"age": "2592\d\d`, "!Loose")
 	c.want(0, "queues Relay", "No queue has elements")

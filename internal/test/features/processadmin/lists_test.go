@@ -177,3 +177,17 @@ func TestProcessesAreListedInBatches(t *testing.T) {
 		}
 	})
 }
+
+func TestFinalErrorIsNoLostAnswer(t *testing.T) {
+	inWorld(t, func(t *testing.T, w *world) {
+		w.deploy(host(0, func(p *process) error {
+			return p.Step("charge", func(context.Context, string) error { return cajun.Final(errors.New("declined")) })
+		}))
+		w.start("a")
+		list, err := w.Node(w.node).Runtime().Admin().ListDeadLetters(neutral.Context(t), new(adminv1.ListDeadLettersRequest))
+		w.must(err)
+		if dead := list.GetDeadLetters(); len(dead) != 1 || dead[0].GetMaybeExecuted() {
+			t.Errorf("the dead letters are %v", dead)
+		}
+	})
+}
