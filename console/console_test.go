@@ -286,8 +286,8 @@ func TestRights(t *testing.T) {
 		strings.Contains(log, "secret-key") {
 		t.Errorf("the log has the wrong changes:\n%s", log)
 	}
-	if n := strings.Count(log, "inPages"); n != 1 {
-		t.Errorf("%d requests are answered in pages, but only one operator may see the token of the next page", n)
+	if n := strings.Count(log, "inPages"); n != 2 {
+		t.Errorf("%d requests are answered in pages, want those of both operators who may resend", n)
 	}
 	for path, want := range map[string]int{"/": 401, "/metrics": 401, "/livez": 200, "/readyz": 200} {
 		if status, _ := s.get(t, path, nil); status != want {

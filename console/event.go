@@ -37,7 +37,7 @@ func eventOf(a admission, method string, request proto.Message) *adminv1.Event {
 // addFields sets the actor of an event, and the name of its timer or step. It returns the other fields that contain no data of actors.
 func addFields(e *adminv1.Event, m protoreflect.Message) (facts []string) {
 	key := m.Descriptor().Fields().ByName("key")
-	technicalFields := []protoreflect.Name{"effect_id", "in_pages", "page_token", "plan"}
+	technicalFields := []protoreflect.Name{"due", "effect_id", "idempotency_key", "in_pages", "page_token", "plan", "shown", "until"}
 	for _, f := range column.AllFields(m.Descriptor()) {
 		switch v := m.Get(f); {
 		case !m.Has(f) || f.IsList() || f.IsMap() || slices.Contains(technicalFields, f.Name()):

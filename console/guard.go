@@ -2,6 +2,7 @@ package console
 
 import (
 	"context"
+	"crypto/cipher"
 	"strings"
 
 	"connectrpc.com/connect/v2"
@@ -12,6 +13,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/base/processview"
 	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // This file enforces the rights of operators, which rightsOf declares. The proto of the API declares which methods change nothing
@@ -45,7 +47,8 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 		ctx = processview.WithHidden(ctx)
 	}
 	changes := spec.IdempotencyLevel != connect.IdempotencyNoSideEffects
-	g := &guarded{ServerStream: stream, operator: a.operator, renamed: s.node.Runtime().Renamed}
+	g := &guarded{ServerStream: stream, operator: a.operator, renamed: s.node.Runtime().Renamed,
+		tokens: pageTokens{procedure: spec.Procedure, cipher: func() (cipher.AEAD, error) { return engine.InspectorOf(s.node.Runtime()).Cipher(ctx) }}}
 	if !changes {
 		return next(ctx, spec, g)
 	}
@@ -63,7 +66,7 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 			log.Info("an operator reads an actor", "request", string(text))
 			return
 		}
-		event = eventOf(a, method, request)
+		event = eventOf(a, method, s.withNodeName(request))
 		if event == nil {
 			log.Info("an operator makes a dry run", "request", string(text))
 			return
@@ -80,6 +83,18 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 		s.node.Runtime().Announce(event)
 	}
 	return err
+}
+
+// withNodeName replaces a session in the request of a drain by the name of its node, because a session means nothing after its end.
+func (s *server) withNodeName(request proto.Message) proto.Message {
+	r, isDrain := request.(*adminv1.DrainNodeRequest)
+	if !isDrain {
+		return request
+	}
+	if m := engine.InspectorOf(s.node.Runtime()).View.Find(r.GetNode()); m != nil {
+		return &adminv1.DrainNodeRequest{Node: m.Name}
+	}
+	return request
 }
 
 // onlyReads reports whether a request is a watch, or calls a method without side effects. It needs the right to change all the same,
@@ -108,6 +123,7 @@ type guarded struct {
 	// renamed gives a reply to the request the names of the running program.
 	renamed func(request, reply proto.Message) proto.Message
 	request proto.Message
+	tokens  pageTokens
 }
 
 // Receive receives a request. It refuses data that the operator may not see.
@@ -119,11 +135,13 @@ func (g *guarded) Receive(msg any) error {
 	if !ok {
 		return connect.NewError(connect.CodeInternal, "the request is not a protobuf message")
 	}
-	if f := m.ProtoReflect().Descriptor().Fields().ByName("in_pages"); f != nil && !g.operator.Data {
-		m.ProtoReflect().Clear(f) // the token of the next page would contain a key
-	}
 	g.request = m
 	public := proto.Clone(m)
+	if !g.operator.Data {
+		if err := g.tokens.open(m, public); err != nil {
+			return err
+		}
+	}
 	if redact(public.ProtoReflect()) && !g.operator.Data {
 		return connect.NewError(connect.CodePermissionDenied, "the operator "+g.operator.Name+" may not see the data of "+
 			"actors, so requests cannot contain keys: ask for whole actor types")
@@ -145,8 +163,15 @@ func (g *guarded) Send(msg any) error {
 	}
 	if m, ok := msg.(proto.Message); ok {
 		m = g.renamed(g.request, m)
+		if c, ok := m.(*adminv1.GetClusterResponse); ok { // each request has its own
+			c.Permissions = &adminv1.Permissions{Data: g.operator.Data, Changes: g.operator.Changes}
+		}
 		if !g.operator.Data {
-			m = replyWithoutData(m)
+			public := replyWithoutData(m)
+			if err := g.tokens.seal(m, public); err != nil {
+				return err
+			}
+			m = public
 		}
 		msg = m
 	}

@@ -28,7 +28,7 @@ var harmless = []string{
 	"FailingMessages.kind", "FailingMessages.method", "MethodStatistics.kind", "MethodStatistics.method", "Event.kind",
 	"KindIndexes.kind", "MethodDescription.name", "MethodDescription.aliases", "Approval.kind", "Approval.method", "ImportKind.identity",
 	"ImportKind.service", "ImportKind.method_identities", "StoredActor.kind", "DueWork.kind", "DueWork.method", "HomeKind.kind",
-	"Queue.kind", "Queue.method", "QueueTotal.kind", "QueueTotal.method",
+	"Queue.kind", "Queue.method", "QueueTotal.kind", "QueueTotal.method", "Kind.processes", "WaitingElements.stored_name",
 
 	// Other declarations in the proto files.
 	"BusyHome.option", "Kind.home", "Collection.name", "Collection.key_fields", "StoredWork.part", "StoredWork.data",

@@ -56,15 +56,26 @@ func queueOf(method any, f func(context.Context) error) Queue {
 
 // Status describes the queue.
 func (q Queue) Status(ctx context.Context) (*statev1.QueueStatus, error) {
-	reply, err := q.request(ctx, link.Task{Kind: link.TaskReadQueue})
+	reply, err := q.Request(ctx, link.Task{Kind: link.TaskReadQueue}, nil)
 	return reply.GetQueue(), err
 }
 
 // Change makes a change for an operator, and reports whether there was anything to change. element is the number of the failing element
 // that a retry or a skip is meant for, or 0 for whichever fails first.
 func (q Queue) Change(ctx context.Context, change link.TaskKind, element uint64) (changed bool, err error) {
-	reply, err := q.request(ctx, link.Task{Kind: change, Sequence: element})
+	reply, err := q.Request(ctx, link.Task{Kind: change, Sequence: element}, nil)
 	return reply.GetFound(), err
+}
+
+// Request is Change for a task with a payload. It returns the whole reply.
+func (q Queue) Request(ctx context.Context, task link.Task, payload []byte) (*statev1.DeadList, error) {
+	if q.pid.kind == nil {
+		return nil, noQueue()
+	}
+	task.Name = queueName(q)
+	reply, err := q.pid.invokeTask(ctx, rpc.TaskMethod(q.pid.kind), &statev1.Message{Payload: payload}, task)
+	list, _ := reply.(*statev1.DeadList)
+	return list, err
 }
 
 // SetLimits adds the limits of the queue to the turn of its actor that ctx belongs to.
@@ -84,16 +95,6 @@ func (q Queue) SetLimits(ctx context.Context, limits queuespec.Limits) error {
 func noQueue() error {
 	return rpc.Refuse(connect.CodeInvalidArgument, "QueueOf got no method of a Pid, and would leave out the code of another "+
 		"function: pass the method itself, such as pid.Deliver").Err()
-}
-
-func (q Queue) request(ctx context.Context, task link.Task) (*statev1.DeadList, error) {
-	if q.pid.kind == nil {
-		return nil, noQueue()
-	}
-	task.Name = queueName(q)
-	reply, err := q.pid.invokeTask(ctx, rpc.TaskMethod(q.pid.kind), new(statev1.Message), task)
-	list, _ := reply.(*statev1.DeadList)
-	return list, err
 }
 
 // queueName returns the name by which the hosts know the method of a queue.

@@ -76,6 +76,11 @@ func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, step
 	return values, last, t.purge(t.Header(number), all)
 }
 
+// Drop deletes the elements behind a position and up to another one from a backlog. It reads nothing.
+func (t *Turn) Drop(number uint32, after, upTo uint64) error {
+	return t.purge(t.Header(number), state.Span{From: BacklogKey(after + 1), To: BacklogKey(upTo + 1)})
+}
+
 // Without returns c with the deletion of the collections that match. It reads nothing. If c is nil, hs has the headers of the actor.
 func (c *Changes) Without(hs Headers, matches func(Header) bool) *Changes {
 	if c != nil {

@@ -25,13 +25,17 @@ var errSkipped = errors.New("an operator has skipped the process")
 // Requests returns the requests about queues. of returns the Queues of an actor.
 func Requests(of func(feature.Actor) *Queues) feature.Requests {
 	change := func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure { return of(a).change(c.Task, w) }
+	clearAll := func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure { return of(a).clearAll(c.Name, w) }
+	clearShown := func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure { return of(a).clearShown(c, w) }
 	return feature.Requests{
 		link.TaskReadQueue:   {Read: func(a feature.Actor, c feature.Call) (proto.Message, *rpc.Failure) { return of(a).read(c.Name) }},
 		link.TaskPauseQueue:  {Name: "pause queue", IsByName: true, Change: change},
 		link.TaskResumeQueue: {Name: "resume queue", IsByName: true, Change: change},
 		link.TaskRetryQueue:  {Name: "retry in queue", IsByName: true, Change: change},
 		link.TaskSkipInQueue: {Name: "skip in queue", IsByName: true, Change: change},
-		link.TaskClearQueue:  {Name: "clear queue", IsByName: true, Change: change},
+		link.TaskClearQueue:  {Name: "clear queue", IsByName: true, Change: clearAll},
+
+		link.TaskClearShownElements: {Name: "clear queue", IsByName: true, Change: clearShown},
 	}
 }
 
@@ -75,7 +79,7 @@ func (qs *Queues) change(task link.Task, w *journal.Write) *rpc.Failure {
 	// After a late alias, a method can have a queue under each name. A pause stops all of them, and other changes find the one that needs them.
 	r := tasks{qs.actor.Tasks()}
 	names := []string{name}
-	if m := qs.kind.byName[name]; m != nil && task.Kind != link.TaskClearQueue {
+	if m := qs.kind.byName[name]; m != nil {
 		names = append(names, slices.DeleteFunc(slices.Clone(m.Names), func(other string) bool { return other == name || !isInUse(r.Journal, other) })...)
 	}
 	w.UseReserve = true
@@ -120,9 +124,6 @@ func (r tasks) change(w *journal.Write, rules *statev1.QueueRules, task link.Tas
 		}
 		next.Paused, next.ResumedNanos = pauses, r.Outbox.Clock.Elapsed()
 		w.Change(journal.PutQueue(task.Name, next))
-		return nil
-	case link.TaskClearQueue:
-		r.DropQueues(w, func(method string, _ *statev1.Queue) bool { return r.IsSameMethod(method, task.Name) })
 		return nil
 	}
 	number, row := firstFailing(r.Journal, q)

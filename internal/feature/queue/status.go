@@ -23,6 +23,11 @@ func (k *Kind) statusOf(j *journal.Actor, q *journal.Queue, now int64) *statev1.
 	startOrder := j.InStartOrder(q.Method)
 	s := &statev1.QueueStatus{Method: q.Method, Rules: q.GetRules(), NowNanos: now, Length: q.Waiting() + uint64(len(startOrder)),
 		Started: uint32(min(len(startOrder), q.AtOnce())), Paused: q.GetPaused(), Blocked: q.Blocker() != 0}
+	s.Waiting = q.Waiting()
+	s.LastPosition = q.GetAdded()
+	if first := q.First(); len(first) > 0 {
+		s.LastNumber = first[len(first)-1]
+	}
 	if m := k.byName[q.Method]; m != nil && m.IsDeclared {
 		s.Rules = m.rulesAt(j)
 	}

@@ -2,6 +2,8 @@
 package timers
 
 import (
+	"time"
+
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -21,6 +23,10 @@ func Requests() feature.Requests {
 		link.TaskSkipTimer:   {Name: "skip timer", IsByName: true, IsOfTimer: true, Change: change},
 		link.TaskRunTimer:    {Name: "run timer", IsByName: true, IsOfTimer: true, Change: change},
 		link.TaskRemoveTimer: {Name: "remove timer", IsByName: true, IsOfTimer: true, Change: remove},
+
+		link.TaskSkipShownTimer:   {Name: "skip timer", IsByName: true, IsOfTimer: true, Change: ifShown(link.TaskSkipTimer, change)},
+		link.TaskRunShownTimer:    {Name: "run timer", IsByName: true, IsOfTimer: true, Change: ifShown(link.TaskRunTimer, change)},
+		link.TaskRemoveShownTimer: {Name: "remove timer", IsByName: true, IsOfTimer: true, Change: ifShown(link.TaskRemoveTimer, remove)},
 	}
 }
 
@@ -43,6 +49,23 @@ func read(a feature.Actor, c feature.Call) (proto.Message, *rpc.Failure) {
 		return nil, rpc.Unreadable(err)
 	}
 	return &statev1.DeadList{Found: new(true), Answer: answer}, nil
+}
+
+// changeFunc is the type of feature.Request.Change.
+type changeFunc = func(feature.Actor, feature.Call, *journal.Write) *rpc.Failure
+
+// ifShown returns a change that is refused unless the timer still has the due time that the operator has seen.
+func ifShown(kind link.TaskKind, do changeFunc) changeFunc {
+	return func(a feature.Actor, c feature.Call, w *journal.Write) *rpc.Failure {
+		row := a.Journal().TimerNamed(c.Name)
+		if row != nil && row.GetDueNanos() != int64(c.Sequence) {
+			return rpc.FailedPrecondition("nothing was changed, because the timer has fired, was skipped or was set again since it was "+
+				"shown: it is now due at %s", time.Unix(0, row.GetDueNanos()).UTC().Format(time.RFC3339))
+		}
+
+		c.Task = link.Task{Kind: kind, Name: c.Name}
+		return do(a, c, w)
+	}
 }
 
 func change(a feature.Actor, c feature.Call, w *journal.Write) (fail *rpc.Failure) {

@@ -199,7 +199,7 @@ func (q *queue) storeRefused(e *entry) {
 		row := NewDeadLetter(o.Clock, single(p.of, strings.ToValidUTF8(p.keys[at], "\uFFFD")),
 			&statev1.RetryState{Attempts: 1, Reason: attempt.Shortened(p.refused[at]), FirstNanos: o.Clock.Elapsed()})
 		number := o.Sequencer.Next()
-		o.logDeadLetter(row, o.callID(number), 1)
+		o.logDeadLetter(q.id.sender, row, o.callID(number), 1)
 		u.Changes = append(u.Changes, journal.PutDead(number, row))
 		delete(p.refused, at)
 	}

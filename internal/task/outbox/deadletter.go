@@ -103,7 +103,7 @@ func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 
 	isUnchanged := failure != nil && !isCounted && proto.Equal(row.GetRetry(), e.deadLetter.GetRetry())
 	if failure != nil && (isCounted || failure.AlwaysCounts()) {
-		o.logDeadLetter(row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
+		o.logDeadLetter(q.id.sender, row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
 	}
 	if !isUnchanged {
 		o.Shard.Store(q.id.sender, u)
@@ -168,26 +168,26 @@ func (o *Outbox) LogPausedTimer(m *statev1.Message, callID string) {
 
 // LogDeadLetter is logDeadLetter for a task that an actor of the shard runs itself.
 func (o *Outbox) LogDeadLetter(row *statev1.StoredTask, failures int) {
-	o.logDeadLetter(row, o.withoutKey(row.GetMessage(), row.GetCallId()), failures)
+	o.logDeadLetter(row.GetMessage().GetKey(), row, o.withoutKey(row.GetMessage(), row.GetCallId()), failures)
 }
 
 // LogUnsent is logDeadLetter for messages that have become dead letters without an attempt.
-func (o *Outbox) LogUnsent(letters []journal.Outgoing) {
+func (o *Outbox) LogUnsent(sender string, letters []journal.Outgoing) {
 	for _, l := range letters {
-		o.logDeadLetter(l.Row, o.callID(l.Sequence), 1)
+		o.logDeadLetter(sender, l.Row, o.callID(l.Sequence), 1)
 	}
 }
 
 // logDeadLetter logs that the message with this call ID has become a dead letter, has failed again, or is given up. The
-// argument failures says how often this has happened to the dead letter.
-func (o *Outbox) logDeadLetter(row *statev1.StoredTask, callID string, failures int) {
+// argument failures says how often this has happened to the dead letter, and key names the actor that stores it.
+func (o *Outbox) logDeadLetter(key string, row *statev1.StoredTask, callID string, failures int) {
 	m := row.GetMessage()
 	t := row.GetRetry()
 	level := logLevel(failures)
 	if failures == 1 {
 		o.Metrics.Count(telemetry.DeadLetter)
 		if o.DeadLetter != nil {
-			o.DeadLetter(m, t.GetReason())
+			o.DeadLetter(key, m, t.GetReason())
 		}
 	}
 	text := "the handler of a message fails again and again; the message is listed as a dead letter and retried"

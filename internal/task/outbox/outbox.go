@@ -115,8 +115,8 @@ type Config struct {
 	// LogsKeys is true if log lines may contain the keys of actors.
 	LogsKeys bool
 	Logger   *slog.Logger
-	// DeadLetter is called for each new dead letter. It may be nil.
-	DeadLetter func(m *statev1.Message, reason string)
+	// DeadLetter is called for each new dead letter, with the key of the actor that stores it. It may be nil.
+	DeadLetter func(key string, m *statev1.Message, reason string)
 }
 
 // Outbox delivers the messages of one shard during one ownership. The receivers see the shard as the caller, so

@@ -330,7 +330,7 @@ func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	}
 	if fate := attempt.FateOf(t); fate == attempt.GiveUp || (fate == attempt.StepAside && o.Sequencer.canExcept(q.id.receiver)) {
 		dead := NewDeadLetter(o.Clock, first.message, t)
-		o.logDeadLetter(dead, o.callID(first.sequence), 1)
+		o.logDeadLetter(q.id.sender, dead, o.callID(first.sequence), 1)
 		q.finish(first, dead)
 		return
 	}

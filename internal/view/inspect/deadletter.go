@@ -110,7 +110,7 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	if r.GetKey() != "" && r.GetKind() == "" {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "a key needs a kind").Err()
 	}
-	reply := new(adminv1.ListDeadLettersResponse)
+	reply := &adminv1.ListDeadLettersResponse{Listed: timestampOfNanos(c.Actors.Time.Now())}
 	read := 0
 	actors := 0
 	fail := c.eachDeadActor(ctx, r.GetKind(), r.GetKey(), r.GetPageToken(), func(p deadPlace) (bool, *rpc.Failure) {
@@ -126,7 +126,7 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 			}
 			p.after = row.GetSequence()
 			if c.isMethod(row.GetMessage().GetKind(), row.GetMessage().GetMethod(), r.GetMethod()) {
-				reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(p.actor, row))
+				reply.DeadLetters = append(reply.DeadLetters, c.showDeadLetter(ctx, p.actor, row, r.GetWithRequests()))
 			}
 		}
 		return true, nil
@@ -137,6 +137,7 @@ func (c *Cluster) ListDeadLetters(ctx context.Context, r *adminv1.ListDeadLetter
 	if fail != nil {
 		return nil, fail.Err()
 	}
+	setListed(reply, r.GetPageToken() == "")
 	return reply, nil
 }
 
@@ -171,7 +172,7 @@ func (l *Local) addDeadLetters(ctx context.Context, reply *adminv1.GetActorRespo
 		if err != nil {
 			return dispatch.UnreadDeadLetters(id.Shard.Kind, err)
 		}
-		reply.DeadLetters = append(reply.DeadLetters, describeDeadLetter(id, row))
+		reply.DeadLetters = append(reply.DeadLetters, l.showDeadLetter(ctx, id, row, len(reply.DeadLetters) < defaultPage))
 		if len(reply.DeadLetters) == maxShownDead {
 			break
 		}
@@ -187,6 +188,7 @@ func describeDeadLetter(of state.Actor, row *statev1.StoredTask) *adminv1.DeadLe
 		Kind: of.Shard.Kind, Key: of.Key, Id: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
 		Error: retry.GetReason(), Attempts: retry.GetAttempts(), Since: timestamppb.New(time.UnixMilli(row.GetSince())),
 		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: isUnanswered, BlocksQueue: retry.GetBlocks(),
+		IsProcess: isProcess(row),
 	}
 }
 
@@ -215,7 +217,7 @@ func (c *Cluster) endBroadcast(ctx context.Context, r deadRequest) (n uint32, er
 		return 0, fail.Err()
 	}
 	for _, m := range shown.GetSent() {
-		if d.selects(m.GetId(), m.GetKind(), m.GetMethod()) {
+		if d.selects(m.GetId(), m.GetKind(), m.GetMethod(), time.Time{}) {
 			err = d.change(ctx, state.Actor{Shard: state.Shard{Kind: sel.GetKind()}, Key: sel.GetKey()}, []uint64{m.GetId()})
 		}
 	}
@@ -299,9 +301,10 @@ func (c *Cluster) changeDeadLetters(ctx context.Context, r deadRequest, kind lin
 	return d.changed, d.next, partialError(d.changed, cmp.Or(err, fail.Err(), d.refusedError()))
 }
 
-func (d *deadChange) selects(id uint64, kind, method string) bool {
+func (d *deadChange) selects(id uint64, kind, method string, since time.Time) bool {
 	sel := d.GetSelection()
-	return cmp.Or(sel.GetId(), id) == id && d.isMethod(kind, method, sel.GetMethod())
+	isLater := sel.GetUntil() != nil && since.After(sel.GetUntil().AsTime())
+	return !isLater && cmp.Or(sel.GetId(), id) == id && d.isMethod(kind, method, sel.GetMethod())
 }
 
 // changeOf changes the selected dead letters of one actor behind a place. Those that fail again get higher numbers, and are left alone.
@@ -324,7 +327,7 @@ func (d *deadChange) changeOf(ctx context.Context, p deadPlace) (err error) {
 			break
 		}
 		p.after = row.GetSequence()
-		if d.selects(p.after, row.GetMessage().GetKind(), row.GetMessage().GetMethod()) {
+		if d.selects(p.after, row.GetMessage().GetKind(), row.GetMessage().GetMethod(), time.UnixMilli(row.GetSince())) {
 			numbers = append(numbers, p.after)
 		}
 		isOver := d.GetInPages() && d.GetSelection().GetId() == 0 && time.Since(d.began) > changePageTime
@@ -357,7 +360,7 @@ func (d *deadChange) changeShown(ctx context.Context) error {
 	}
 	var numbers []uint64
 	for _, l := range shown.GetDeadLetters() {
-		if d.selects(l.GetId(), l.GetToKind(), l.GetMethod()) {
+		if d.selects(l.GetId(), l.GetToKind(), l.GetMethod(), l.GetSince().AsTime()) {
 			numbers = append(numbers, l.GetId())
 		}
 	}

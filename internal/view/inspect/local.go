@@ -232,6 +232,7 @@ func (l *Local) cluster() *adminv1.GetClusterResponse {
 		HeapBytes: heap[0].Value.Uint64(), Goroutines: uint32(runtime.NumGoroutine()),
 	}
 	reply := &adminv1.GetClusterResponse{Members: []*adminv1.Member{{Session: l.Session.ID(), Name: l.Node, Load: out}}}
+	reply.Shards, out.AwaitedSteps = l.handoffs()
 	loads := l.Actors.Loads()
 	out.Lanes, out.BusiestHomes = l.lanes(loads), l.busiestHomes()
 	if err := cmp.Or(l.Session.Get().FullStore(), l.Actors.FullStore()); err != nil {

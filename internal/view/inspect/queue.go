@@ -181,6 +181,8 @@ func describePosted(kind, node string, q queue.Posted) *adminv1.Queue {
 		Length: s.GetLength(), Started: s.GetStarted(), Age: durationOf(q.Age()), RunsPerSecond: q.RunsPerSecond,
 		FailingElement: s.GetFailing(), Attempts: s.GetAttempts(), Error: s.GetReason(),
 		NextRunIn: durationOf(time.Duration(s.GetNextNanos() - q.Now)),
+		Waiting: &adminv1.WaitingElements{Count: s.GetWaiting(), StoredName: s.GetMethod(), AtNanos: s.GetNowNanos(),
+			LastNumber: s.GetLastNumber(), LastPosition: s.GetLastPosition()},
 		Rules: &adminv1.QueueRules{IsProcess: r.GetIsProcess(), StrictOrder: r.GetStrictOrder(), AtOnce: r.GetAtOnce(), RateCount: r.GetRateCount(),
 			RatePer: durationOf(time.Duration(r.GetRatePerNanos())), MaxLength: r.GetMaxLength()}}
 }
@@ -199,7 +201,16 @@ func (c Queues) ChangeQueue(ctx context.Context, r *adminv1.ChangeQueueRequest) 
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a queue", r.GetChange()).Err()
 	case r.GetElement() != 0 && task != link.TaskRetryQueue && task != link.TaskSkipInQueue:
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "nothing was changed, because only a retry and a skip are for one element").Err()
+	case r.GetShown() != nil && task != link.TaskClearQueue:
+		return nil, rpc.Refuse(connect.CodeInvalidArgument, "nothing was changed, because only a clear is for the shown elements").Err()
+	case r.GetShown() != nil:
+		task = link.TaskClearShownElements
 	}
+	shown, err := proto.Marshal(r.GetShown())
+	if err != nil {
+		return nil, rpc.Unreadable(err).Err()
+	}
+
 	ctx, cancel := context.WithTimeout(ctx, changeTimeout)
 	defer cancel()
 	actor := new(adminv1.GetActorResponse)
@@ -210,15 +221,16 @@ func (c Queues) ChangeQueue(ctx context.Context, r *adminv1.ChangeQueueRequest) 
 		return nil, rpc.Refuse(connect.CodeNotFound, "nothing was changed, because the actor has never stored anything: check its key").Err()
 	}
 	queue := dispatch.QueueNamed(c.Local, r.GetKind(), r.GetKey(), c.identityOf(r.GetKind(), r.GetMethod()))
-	changed, err := queue.Change(ctx, task, r.GetElement())
+	result, err := queue.Request(once(ctx, r.GetIdempotencyKey()), link.Task{Kind: task, Sequence: r.GetElement()}, shown)
 	if err != nil {
 		return nil, err
 	}
-	reply := &adminv1.ChangeQueueResponse{Changed: changed}
+	reply := &adminv1.ChangeQueueResponse{Changed: result.GetFound(), Deleted: result.GetDeleted()}
 	ctx, cancel = context.WithTimeout(ctx, nodeTimeout) // the change is made, so a slow handler must not delay the reply for long
 	defer cancel()
 	if status, err := queue.Status(ctx); err == nil {
 		reply.Queue = describeQueue(actor.GetActor().GetKind(), r.GetKey(), actor.GetActor().GetNode(), status)
+		reply.Queue.Waiting = nil // a status of v0.6.0 lacks it
 	}
 	return reply, nil
 }

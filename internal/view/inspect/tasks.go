@@ -160,7 +160,7 @@ func (c *Cluster) ListTimers(ctx context.Context, r *adminv1.ListTimersRequest) 
 
 // ChangeTimer implements the API.
 func (c *Cluster) ChangeTimer(ctx context.Context, r *adminv1.ChangeTimerRequest) (*adminv1.ChangeTimerResponse, error) {
-	task, known := map[adminv1.TimerChange]link.TaskKind{
+	kind, known := map[adminv1.TimerChange]link.TaskKind{
 		adminv1.TimerChange_TIMER_CHANGE_PAUSE:  link.TaskPauseTimer,
 		adminv1.TimerChange_TIMER_CHANGE_RESUME: link.TaskResumeTimer,
 		adminv1.TimerChange_TIMER_CHANGE_SKIP:   link.TaskSkipTimer,
@@ -170,7 +170,19 @@ func (c *Cluster) ChangeTimer(ctx context.Context, r *adminv1.ChangeTimerRequest
 	if !known {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a timer", r.GetChange()).Err()
 	}
-	found, err := c.changeActor(ctx, r.GetKind(), r.GetKey(), link.Task{Kind: task, Name: r.GetName()})
+	task := link.Task{Kind: kind, Name: r.GetName()}
+	if r.GetDue() != nil {
+		task.Sequence = uint64(r.GetDue().AsTime().UnixNano())
+		task.Kind, known = map[link.TaskKind]link.TaskKind{
+			link.TaskSkipTimer:   link.TaskSkipShownTimer,
+			link.TaskRunTimer:    link.TaskRunShownTimer,
+			link.TaskRemoveTimer: link.TaskRemoveShownTimer,
+		}[kind]
+		if !known {
+			return nil, rpc.Refuse(connect.CodeInvalidArgument, "nothing was changed, because a pause and its end are not for one due time").Err()
+		}
+	}
+	found, err := c.changeActor(once(ctx, r.GetIdempotencyKey()), r.GetKind(), r.GetKey(), task)
 	return &adminv1.ChangeTimerResponse{Found: found}, err
 }
 
@@ -186,8 +198,16 @@ func (c *Cluster) ChangeProcess(ctx context.Context, r *adminv1.ChangeProcessReq
 	if !known {
 		return nil, rpc.Refuse(connect.CodeInvalidArgument, "the node does not know the change %v of a process", r.GetChange()).Err()
 	}
-	found, err := c.changeActor(ctx, r.GetKind(), r.GetKey(), link.Task{Kind: task, Sequence: r.GetId()})
+	found, err := c.changeActor(once(ctx, r.GetIdempotencyKey()), r.GetKind(), r.GetKey(), link.Task{Kind: task, Sequence: r.GetId()})
 	return &adminv1.ChangeProcessResponse{Found: found}, err
+}
+
+// once returns the context for a change with an idempotency key, which may be empty.
+func once(ctx context.Context, key string) context.Context {
+	if key == "" {
+		return ctx
+	}
+	return dispatch.WithIdempotencyKey(ctx, key)
 }
 
 // changeActor changes an actor, or one of its timers, processes or dead letters. It reports whether that exists.

@@ -341,7 +341,7 @@ func (x ReadRowsRequest_Format) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ReadRowsRequest_Format.Descriptor instead.
 func (ReadRowsRequest_Format) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21, 0}
 }
 
 type Process_Status int32
@@ -423,7 +423,7 @@ func (x Process_Status) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use Process_Status.Descriptor instead.
 func (Process_Status) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24, 0}
 }
 
 type ProcessStep_Status int32
@@ -496,7 +496,7 @@ func (x ProcessStep_Status) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ProcessStep_Status.Descriptor instead.
 func (ProcessStep_Status) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25, 0}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27, 0}
 }
 
 type ProcessStep_Type int32
@@ -564,7 +564,7 @@ func (x ProcessStep_Type) Number() protoreflect.EnumNumber {
 
 // Deprecated: Use ProcessStep_Type.Descriptor instead.
 func (ProcessStep_Type) EnumDescriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25, 1}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27, 1}
 }
 
 type GetClusterRequest struct {
@@ -624,7 +624,12 @@ type GetClusterResponse struct {
 	// The names of the nodes that did not answer.
 	Missing []string `protobuf:"bytes,6,rep,name=missing,proto3" json:"missing,omitempty"`
 	// True while timers and stored messages are paused, see ResumeCluster.
-	Paused        bool `protobuf:"varint,7,opt,name=paused,proto3" json:"paused,omitempty"`
+	Paused bool `protobuf:"varint,7,opt,name=paused,proto3" json:"paused,omitempty"`
+	// What the operator of this request may do. Only a console sets it.
+	Permissions *Permissions `protobuf:"bytes,8,opt,name=permissions,proto3" json:"permissions,omitempty"`
+	// True if the node that has answered obeys the fields that limit a change to what an operator has seen, such as ChangeTimerRequest.due,
+	// and the idempotency keys of changes. Nodes of v0.6.0 ignore them.
+	GuardsChanges bool `protobuf:"varint,9,opt,name=guards_changes,json=guardsChanges,proto3" json:"guards_changes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -708,6 +713,73 @@ func (x *GetClusterResponse) GetPaused() bool {
 	return false
 }
 
+func (x *GetClusterResponse) GetPermissions() *Permissions {
+	if x != nil {
+		return x.Permissions
+	}
+	return nil
+}
+
+func (x *GetClusterResponse) GetGuardsChanges() bool {
+	if x != nil {
+		return x.GuardsChanges
+	}
+	return false
+}
+
+// Permissions are those of an operator.
+type Permissions struct {
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Data          bool                   `protobuf:"varint,1,opt,name=data,proto3" json:"data,omitempty"`
+	Changes       bool                   `protobuf:"varint,2,opt,name=changes,proto3" json:"changes,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *Permissions) Reset() {
+	*x = Permissions{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[2]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *Permissions) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*Permissions) ProtoMessage() {}
+
+func (x *Permissions) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[2]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use Permissions.ProtoReflect.Descriptor instead.
+func (*Permissions) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{2}
+}
+
+func (x *Permissions) GetData() bool {
+	if x != nil {
+		return x.Data
+	}
+	return false
+}
+
+func (x *Permissions) GetChanges() bool {
+	if x != nil {
+		return x.Changes
+	}
+	return false
+}
+
 // Member is a live node.
 type Member struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -732,7 +804,7 @@ type Member struct {
 
 func (x *Member) Reset() {
 	*x = Member{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -744,7 +816,7 @@ func (x *Member) String() string {
 func (*Member) ProtoMessage() {}
 
 func (x *Member) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -757,7 +829,7 @@ func (x *Member) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Member.ProtoReflect.Descriptor instead.
 func (*Member) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{2}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *Member) GetSession() string {
@@ -852,14 +924,16 @@ type NodeLoad struct {
 	// The homes with the most calls on the node, at most 10. The busiest one is the first.
 	BusiestHomes []*BusyHome `protobuf:"bytes,12,rep,name=busiest_homes,json=busiestHomes,proto3" json:"busiest_homes,omitempty"`
 	// The error with which a full state store has refused a commit of the node, until one of its databases has stored one again.
-	FullStore     string `protobuf:"bytes,13,opt,name=full_store,json=fullStore,proto3" json:"full_store,omitempty"`
+	FullStore string `protobuf:"bytes,13,opt,name=full_store,json=fullStore,proto3" json:"full_store,omitempty"`
+	// Missing unless the shards that leave the node wait for steps.
+	AwaitedSteps  *AwaitedSteps `protobuf:"bytes,14,opt,name=awaited_steps,json=awaitedSteps,proto3" json:"awaited_steps,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *NodeLoad) Reset() {
 	*x = NodeLoad{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -871,7 +945,7 @@ func (x *NodeLoad) String() string {
 func (*NodeLoad) ProtoMessage() {}
 
 func (x *NodeLoad) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -884,7 +958,7 @@ func (x *NodeLoad) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeLoad.ProtoReflect.Descriptor instead.
 func (*NodeLoad) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{3}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *NodeLoad) GetStarted() *timestamppb.Timestamp {
@@ -978,6 +1052,75 @@ func (x *NodeLoad) GetFullStore() string {
 	return ""
 }
 
+func (x *NodeLoad) GetAwaitedSteps() *AwaitedSteps {
+	if x != nil {
+		return x.AwaitedSteps
+	}
+	return nil
+}
+
+// AwaitedSteps are the running steps of processes that a drain or a move of shards waits for.
+type AwaitedSteps struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Count uint32                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
+	// The one that began first, and how long it has run.
+	Longest       *SlowStep            `protobuf:"bytes,2,opt,name=longest,proto3" json:"longest,omitempty"`
+	LongestTime   *durationpb.Duration `protobuf:"bytes,3,opt,name=longest_time,json=longestTime,proto3" json:"longest_time,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *AwaitedSteps) Reset() {
+	*x = AwaitedSteps{}
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *AwaitedSteps) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*AwaitedSteps) ProtoMessage() {}
+
+func (x *AwaitedSteps) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use AwaitedSteps.ProtoReflect.Descriptor instead.
+func (*AwaitedSteps) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{5}
+}
+
+func (x *AwaitedSteps) GetCount() uint32 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *AwaitedSteps) GetLongest() *SlowStep {
+	if x != nil {
+		return x.Longest
+	}
+	return nil
+}
+
+func (x *AwaitedSteps) GetLongestTime() *durationpb.Duration {
+	if x != nil {
+		return x.LongestTime
+	}
+	return nil
+}
+
 // BusyHome is a home with its calls on one node.
 type BusyHome struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -994,7 +1137,7 @@ type BusyHome struct {
 
 func (x *BusyHome) Reset() {
 	*x = BusyHome{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1006,7 +1149,7 @@ func (x *BusyHome) String() string {
 func (*BusyHome) ProtoMessage() {}
 
 func (x *BusyHome) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1019,7 +1162,7 @@ func (x *BusyHome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BusyHome.ProtoReflect.Descriptor instead.
 func (*BusyHome) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{4}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *BusyHome) GetOption() string {
@@ -1068,7 +1211,7 @@ type Lane struct {
 
 func (x *Lane) Reset() {
 	*x = Lane{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1080,7 +1223,7 @@ func (x *Lane) String() string {
 func (*Lane) ProtoMessage() {}
 
 func (x *Lane) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1093,7 +1236,7 @@ func (x *Lane) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Lane.ProtoReflect.Descriptor instead.
 func (*Lane) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{5}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Lane) GetKind() string {
@@ -1178,7 +1321,7 @@ type UnreachablePeer struct {
 
 func (x *UnreachablePeer) Reset() {
 	*x = UnreachablePeer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1190,7 +1333,7 @@ func (x *UnreachablePeer) String() string {
 func (*UnreachablePeer) ProtoMessage() {}
 
 func (x *UnreachablePeer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1203,7 +1346,7 @@ func (x *UnreachablePeer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UnreachablePeer.ProtoReflect.Descriptor instead.
 func (*UnreachablePeer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{6}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *UnreachablePeer) GetSession() string {
@@ -1249,14 +1392,16 @@ type Kind struct {
 	// The option home.
 	Home string `protobuf:"bytes,7,opt,name=home,proto3" json:"home,omitempty"`
 	// The youngest host declares a process.
-	HasProcesses  bool `protobuf:"varint,8,opt,name=has_processes,json=hasProcesses,proto3" json:"has_processes,omitempty"`
+	HasProcesses bool `protobuf:"varint,8,opt,name=has_processes,json=hasProcesses,proto3" json:"has_processes,omitempty"`
+	// The methods that it declares as processes.
+	Processes     []string `protobuf:"bytes,9,rep,name=processes,proto3" json:"processes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Kind) Reset() {
 	*x = Kind{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1268,7 +1413,7 @@ func (x *Kind) String() string {
 func (*Kind) ProtoMessage() {}
 
 func (x *Kind) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[7]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1281,7 +1426,7 @@ func (x *Kind) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Kind.ProtoReflect.Descriptor instead.
 func (*Kind) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{7}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *Kind) GetName() string {
@@ -1340,6 +1485,13 @@ func (x *Kind) GetHasProcesses() bool {
 	return false
 }
 
+func (x *Kind) GetProcesses() []string {
+	if x != nil {
+		return x.Processes
+	}
+	return nil
+}
+
 type Shard struct {
 	state  protoimpl.MessageState `protogen:"open.v1"`
 	Kind   string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
@@ -1348,14 +1500,16 @@ type Shard struct {
 	Owner string `protobuf:"bytes,3,opt,name=owner,proto3" json:"owner,omitempty"`
 	Epoch uint64 `protobuf:"varint,4,opt,name=epoch,proto3" json:"epoch,omitempty"`
 	// The session of the next owner while the shard moves.
-	Target        string `protobuf:"bytes,5,opt,name=target,proto3" json:"target,omitempty"`
+	Target string `protobuf:"bytes,5,opt,name=target,proto3" json:"target,omitempty"`
+	// Whether the owner still serves the calls of a shard that moves. Missing if the owner has not told that.
+	ServesCalls   *bool `protobuf:"varint,6,opt,name=serves_calls,json=servesCalls,proto3,oneof" json:"serves_calls,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *Shard) Reset() {
 	*x = Shard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1367,7 +1521,7 @@ func (x *Shard) String() string {
 func (*Shard) ProtoMessage() {}
 
 func (x *Shard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[8]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1380,7 +1534,7 @@ func (x *Shard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Shard.ProtoReflect.Descriptor instead.
 func (*Shard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{8}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Shard) GetKind() string {
@@ -1418,6 +1572,13 @@ func (x *Shard) GetTarget() string {
 	return ""
 }
 
+func (x *Shard) GetServesCalls() bool {
+	if x != nil && x.ServesCalls != nil {
+		return *x.ServesCalls
+	}
+	return false
+}
+
 type ListActorsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// All kinds if empty.
@@ -1438,7 +1599,7 @@ type ListActorsRequest struct {
 
 func (x *ListActorsRequest) Reset() {
 	*x = ListActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1450,7 +1611,7 @@ func (x *ListActorsRequest) String() string {
 func (*ListActorsRequest) ProtoMessage() {}
 
 func (x *ListActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[9]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1463,7 +1624,7 @@ func (x *ListActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListActorsRequest.ProtoReflect.Descriptor instead.
 func (*ListActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{9}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *ListActorsRequest) GetKind() string {
@@ -1524,7 +1685,7 @@ type ListActorsResponse struct {
 
 func (x *ListActorsResponse) Reset() {
 	*x = ListActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1536,7 +1697,7 @@ func (x *ListActorsResponse) String() string {
 func (*ListActorsResponse) ProtoMessage() {}
 
 func (x *ListActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[10]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1549,7 +1710,7 @@ func (x *ListActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListActorsResponse.ProtoReflect.Descriptor instead.
 func (*ListActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{10}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *ListActorsResponse) GetActors() []*Actor {
@@ -1628,7 +1789,7 @@ type Actor struct {
 
 func (x *Actor) Reset() {
 	*x = Actor{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1640,7 +1801,7 @@ func (x *Actor) String() string {
 func (*Actor) ProtoMessage() {}
 
 func (x *Actor) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[11]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1653,7 +1814,7 @@ func (x *Actor) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Actor.ProtoReflect.Descriptor instead.
 func (*Actor) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{11}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Actor) GetKind() string {
@@ -1811,7 +1972,7 @@ type ActorWait struct {
 
 func (x *ActorWait) Reset() {
 	*x = ActorWait{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1823,7 +1984,7 @@ func (x *ActorWait) String() string {
 func (*ActorWait) ProtoMessage() {}
 
 func (x *ActorWait) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[12]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1836,7 +1997,7 @@ func (x *ActorWait) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorWait.ProtoReflect.Descriptor instead.
 func (*ActorWait) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{12}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *ActorWait) GetKind() string {
@@ -1885,7 +2046,7 @@ type ActorError struct {
 
 func (x *ActorError) Reset() {
 	*x = ActorError{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1897,7 +2058,7 @@ func (x *ActorError) String() string {
 func (*ActorError) ProtoMessage() {}
 
 func (x *ActorError) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[13]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1910,7 +2071,7 @@ func (x *ActorError) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorError.ProtoReflect.Descriptor instead.
 func (*ActorError) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{13}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *ActorError) GetMethod() string {
@@ -1946,7 +2107,7 @@ type GetActorRequest struct {
 
 func (x *GetActorRequest) Reset() {
 	*x = GetActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1958,7 +2119,7 @@ func (x *GetActorRequest) String() string {
 func (*GetActorRequest) ProtoMessage() {}
 
 func (x *GetActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[14]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1971,7 +2132,7 @@ func (x *GetActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetActorRequest.ProtoReflect.Descriptor instead.
 func (*GetActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{14}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *GetActorRequest) GetKind() string {
@@ -2031,7 +2192,7 @@ type GetActorResponse struct {
 
 func (x *GetActorResponse) Reset() {
 	*x = GetActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2043,7 +2204,7 @@ func (x *GetActorResponse) String() string {
 func (*GetActorResponse) ProtoMessage() {}
 
 func (x *GetActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[15]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2056,7 +2217,7 @@ func (x *GetActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetActorResponse.ProtoReflect.Descriptor instead.
 func (*GetActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{15}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *GetActorResponse) GetActor() *Actor {
@@ -2186,7 +2347,7 @@ type ReadHistoryRequest struct {
 
 func (x *ReadHistoryRequest) Reset() {
 	*x = ReadHistoryRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2198,7 +2359,7 @@ func (x *ReadHistoryRequest) String() string {
 func (*ReadHistoryRequest) ProtoMessage() {}
 
 func (x *ReadHistoryRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[16]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2211,7 +2372,7 @@ func (x *ReadHistoryRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadHistoryRequest.ProtoReflect.Descriptor instead.
 func (*ReadHistoryRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{16}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *ReadHistoryRequest) GetKind() string {
@@ -2260,7 +2421,7 @@ type ReadHistoryResponse struct {
 
 func (x *ReadHistoryResponse) Reset() {
 	*x = ReadHistoryResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2272,7 +2433,7 @@ func (x *ReadHistoryResponse) String() string {
 func (*ReadHistoryResponse) ProtoMessage() {}
 
 func (x *ReadHistoryResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[17]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2285,7 +2446,7 @@ func (x *ReadHistoryResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadHistoryResponse.ProtoReflect.Descriptor instead.
 func (*ReadHistoryResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{17}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *ReadHistoryResponse) GetEntries() []*v1.Entry {
@@ -2322,7 +2483,7 @@ type Collection struct {
 
 func (x *Collection) Reset() {
 	*x = Collection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2334,7 +2495,7 @@ func (x *Collection) String() string {
 func (*Collection) ProtoMessage() {}
 
 func (x *Collection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[18]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2347,7 +2508,7 @@ func (x *Collection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Collection.ProtoReflect.Descriptor instead.
 func (*Collection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{18}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Collection) GetName() string {
@@ -2413,7 +2574,7 @@ type ReadRowsRequest struct {
 
 func (x *ReadRowsRequest) Reset() {
 	*x = ReadRowsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2425,7 +2586,7 @@ func (x *ReadRowsRequest) String() string {
 func (*ReadRowsRequest) ProtoMessage() {}
 
 func (x *ReadRowsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[19]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2438,7 +2599,7 @@ func (x *ReadRowsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadRowsRequest.ProtoReflect.Descriptor instead.
 func (*ReadRowsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{19}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ReadRowsRequest) GetKind() string {
@@ -2514,7 +2675,7 @@ type ReadRowsResponse struct {
 
 func (x *ReadRowsResponse) Reset() {
 	*x = ReadRowsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2526,7 +2687,7 @@ func (x *ReadRowsResponse) String() string {
 func (*ReadRowsResponse) ProtoMessage() {}
 
 func (x *ReadRowsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[20]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2539,7 +2700,7 @@ func (x *ReadRowsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadRowsResponse.ProtoReflect.Descriptor instead.
 func (*ReadRowsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{20}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ReadRowsResponse) GetColumns() []*TableColumn {
@@ -2592,7 +2753,7 @@ type CollectionRow struct {
 
 func (x *CollectionRow) Reset() {
 	*x = CollectionRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2604,7 +2765,7 @@ func (x *CollectionRow) String() string {
 func (*CollectionRow) ProtoMessage() {}
 
 func (x *CollectionRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[21]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2617,7 +2778,7 @@ func (x *CollectionRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CollectionRow.ProtoReflect.Descriptor instead.
 func (*CollectionRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{21}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *CollectionRow) GetCells() []string {
@@ -2688,7 +2849,7 @@ type Process struct {
 
 func (x *Process) Reset() {
 	*x = Process{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2700,7 +2861,7 @@ func (x *Process) String() string {
 func (*Process) ProtoMessage() {}
 
 func (x *Process) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[22]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2713,7 +2874,7 @@ func (x *Process) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Process.ProtoReflect.Descriptor instead.
 func (*Process) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{22}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Process) GetMethod() string {
@@ -2886,7 +3047,7 @@ type RelatedProcess struct {
 
 func (x *RelatedProcess) Reset() {
 	*x = RelatedProcess{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2898,7 +3059,7 @@ func (x *RelatedProcess) String() string {
 func (*RelatedProcess) ProtoMessage() {}
 
 func (x *RelatedProcess) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[23]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2911,7 +3072,7 @@ func (x *RelatedProcess) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RelatedProcess.ProtoReflect.Descriptor instead.
 func (*RelatedProcess) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{23}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *RelatedProcess) GetKind() string {
@@ -2965,7 +3126,7 @@ type ProcessValue struct {
 
 func (x *ProcessValue) Reset() {
 	*x = ProcessValue{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2977,7 +3138,7 @@ func (x *ProcessValue) String() string {
 func (*ProcessValue) ProtoMessage() {}
 
 func (x *ProcessValue) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[24]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2990,7 +3151,7 @@ func (x *ProcessValue) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessValue.ProtoReflect.Descriptor instead.
 func (*ProcessValue) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{24}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *ProcessValue) GetJson() string {
@@ -3052,7 +3213,7 @@ type ProcessStep struct {
 
 func (x *ProcessStep) Reset() {
 	*x = ProcessStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3064,7 +3225,7 @@ func (x *ProcessStep) String() string {
 func (*ProcessStep) ProtoMessage() {}
 
 func (x *ProcessStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[25]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3077,7 +3238,7 @@ func (x *ProcessStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProcessStep.ProtoReflect.Descriptor instead.
 func (*ProcessStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{25}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *ProcessStep) GetName() string {
@@ -3228,7 +3389,7 @@ type StoredMessage struct {
 
 func (x *StoredMessage) Reset() {
 	*x = StoredMessage{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3240,7 +3401,7 @@ func (x *StoredMessage) String() string {
 func (*StoredMessage) ProtoMessage() {}
 
 func (x *StoredMessage) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[26]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3253,7 +3414,7 @@ func (x *StoredMessage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredMessage.ProtoReflect.Descriptor instead.
 func (*StoredMessage) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{26}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *StoredMessage) GetKind() string {
@@ -3344,7 +3505,7 @@ type RecentCall struct {
 
 func (x *RecentCall) Reset() {
 	*x = RecentCall{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3356,7 +3517,7 @@ func (x *RecentCall) String() string {
 func (*RecentCall) ProtoMessage() {}
 
 func (x *RecentCall) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[27]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3369,7 +3530,7 @@ func (x *RecentCall) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RecentCall.ProtoReflect.Descriptor instead.
 func (*RecentCall) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{27}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *RecentCall) GetMethod() string {
@@ -3448,7 +3609,7 @@ type Timer struct {
 
 func (x *Timer) Reset() {
 	*x = Timer{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3460,7 +3621,7 @@ func (x *Timer) String() string {
 func (*Timer) ProtoMessage() {}
 
 func (x *Timer) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[28]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3473,7 +3634,7 @@ func (x *Timer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Timer.ProtoReflect.Descriptor instead.
 func (*Timer) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{28}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *Timer) GetKind() string {
@@ -3545,7 +3706,7 @@ type ListTimersRequest struct {
 
 func (x *ListTimersRequest) Reset() {
 	*x = ListTimersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3557,7 +3718,7 @@ func (x *ListTimersRequest) String() string {
 func (*ListTimersRequest) ProtoMessage() {}
 
 func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[29]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3570,7 +3731,7 @@ func (x *ListTimersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersRequest.ProtoReflect.Descriptor instead.
 func (*ListTimersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{29}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ListTimersRequest) GetKind() string {
@@ -3611,7 +3772,7 @@ type ListTimersResponse struct {
 
 func (x *ListTimersResponse) Reset() {
 	*x = ListTimersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3623,7 +3784,7 @@ func (x *ListTimersResponse) String() string {
 func (*ListTimersResponse) ProtoMessage() {}
 
 func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[30]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3636,7 +3797,7 @@ func (x *ListTimersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListTimersResponse.ProtoReflect.Descriptor instead.
 func (*ListTimersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{30}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *ListTimersResponse) GetTimers() []*Timer {
@@ -3670,14 +3831,18 @@ type DeadLetter struct {
 	// True if a handler may have run although the sender got no answer.
 	MaybeExecuted bool `protobuf:"varint,11,opt,name=maybe_executed,json=maybeExecuted,proto3" json:"maybe_executed,omitempty"`
 	// It is an element of a queue with strict order, and nothing passes it.
-	BlocksQueue   bool `protobuf:"varint,12,opt,name=blocks_queue,json=blocksQueue,proto3" json:"blocks_queue,omitempty"`
+	BlocksQueue bool `protobuf:"varint,12,opt,name=blocks_queue,json=blocksQueue,proto3" json:"blocks_queue,omitempty"`
+	// It is a process. A resend continues it, and a discard cancels it without its compensations.
+	IsProcess bool `protobuf:"varint,13,opt,name=is_process,json=isProcess,proto3" json:"is_process,omitempty"`
+	// Set by ListDeadLetters with with_requests, and by GetActor for the first 100.
+	Request       *ProcessValue `protobuf:"bytes,14,opt,name=request,proto3" json:"request,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DeadLetter) Reset() {
 	*x = DeadLetter{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3689,7 +3854,7 @@ func (x *DeadLetter) String() string {
 func (*DeadLetter) ProtoMessage() {}
 
 func (x *DeadLetter) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[31]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3702,7 +3867,7 @@ func (x *DeadLetter) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetter.ProtoReflect.Descriptor instead.
 func (*DeadLetter) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{31}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *DeadLetter) GetKind() string {
@@ -3789,6 +3954,20 @@ func (x *DeadLetter) GetBlocksQueue() bool {
 	return false
 }
 
+func (x *DeadLetter) GetIsProcess() bool {
+	if x != nil {
+		return x.IsProcess
+	}
+	return false
+}
+
+func (x *DeadLetter) GetRequest() *ProcessValue {
+	if x != nil {
+		return x.Request
+	}
+	return nil
+}
+
 type ListDeadLettersRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// All kinds if empty.
@@ -3800,14 +3979,16 @@ type ListDeadLettersRequest struct {
 	// Only the dead letters that this actor of the kind stores.
 	Key string `protobuf:"bytes,5,opt,name=key,proto3" json:"key,omitempty"`
 	// Asks for the total. That reads one entry for each actor with stored work.
-	Count         bool `protobuf:"varint,6,opt,name=count,proto3" json:"count,omitempty"`
+	Count bool `protobuf:"varint,6,opt,name=count,proto3" json:"count,omitempty"`
+	// Asks for the request of each dead letter.
+	WithRequests  bool `protobuf:"varint,20,opt,name=with_requests,json=withRequests,proto3" json:"with_requests,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListDeadLettersRequest) Reset() {
 	*x = ListDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3819,7 +4000,7 @@ func (x *ListDeadLettersRequest) String() string {
 func (*ListDeadLettersRequest) ProtoMessage() {}
 
 func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[32]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3832,7 +4013,7 @@ func (x *ListDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{32}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *ListDeadLettersRequest) GetKind() string {
@@ -3877,19 +4058,28 @@ func (x *ListDeadLettersRequest) GetCount() bool {
 	return false
 }
 
+func (x *ListDeadLettersRequest) GetWithRequests() bool {
+	if x != nil {
+		return x.WithRequests
+	}
+	return false
+}
+
 type ListDeadLettersResponse struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	DeadLetters   []*DeadLetter          `protobuf:"bytes,1,rep,name=dead_letters,json=deadLetters,proto3" json:"dead_letters,omitempty"`
 	NextPageToken string                 `protobuf:"bytes,2,opt,name=next_page_token,json=nextPageToken,proto3" json:"next_page_token,omitempty"`
 	// The number of the dead letters on all pages and for all methods, if the request has count.
-	Total         *uint64 `protobuf:"varint,3,opt,name=total,proto3,oneof" json:"total,omitempty"`
+	Total *uint64 `protobuf:"varint,3,opt,name=total,proto3,oneof" json:"total,omitempty"`
+	// The cluster's time of the list, for DeadLetterSelection.until.
+	Listed        *timestamppb.Timestamp `protobuf:"bytes,20,opt,name=listed,proto3" json:"listed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ListDeadLettersResponse) Reset() {
 	*x = ListDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3901,7 +4091,7 @@ func (x *ListDeadLettersResponse) String() string {
 func (*ListDeadLettersResponse) ProtoMessage() {}
 
 func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[33]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3914,7 +4104,7 @@ func (x *ListDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ListDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{33}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *ListDeadLettersResponse) GetDeadLetters() []*DeadLetter {
@@ -3938,6 +4128,13 @@ func (x *ListDeadLettersResponse) GetTotal() uint64 {
 	return 0
 }
 
+func (x *ListDeadLettersResponse) GetListed() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Listed
+	}
+	return nil
+}
+
 type ListFailingMessagesRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	unknownFields protoimpl.UnknownFields
@@ -3946,7 +4143,7 @@ type ListFailingMessagesRequest struct {
 
 func (x *ListFailingMessagesRequest) Reset() {
 	*x = ListFailingMessagesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3958,7 +4155,7 @@ func (x *ListFailingMessagesRequest) String() string {
 func (*ListFailingMessagesRequest) ProtoMessage() {}
 
 func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[34]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3971,7 +4168,7 @@ func (x *ListFailingMessagesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesRequest.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{34}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
 }
 
 type ListFailingMessagesResponse struct {
@@ -3994,7 +4191,7 @@ type ListFailingMessagesResponse struct {
 
 func (x *ListFailingMessagesResponse) Reset() {
 	*x = ListFailingMessagesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4006,7 +4203,7 @@ func (x *ListFailingMessagesResponse) String() string {
 func (*ListFailingMessagesResponse) ProtoMessage() {}
 
 func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[35]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4019,7 +4216,7 @@ func (x *ListFailingMessagesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListFailingMessagesResponse.ProtoReflect.Descriptor instead.
 func (*ListFailingMessagesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{35}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *ListFailingMessagesResponse) GetMessages() []*FailingMessages {
@@ -4082,7 +4279,7 @@ type StalledWork struct {
 
 func (x *StalledWork) Reset() {
 	*x = StalledWork{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4094,7 +4291,7 @@ func (x *StalledWork) String() string {
 func (*StalledWork) ProtoMessage() {}
 
 func (x *StalledWork) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[36]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4107,7 +4304,7 @@ func (x *StalledWork) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StalledWork.ProtoReflect.Descriptor instead.
 func (*StalledWork) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{36}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *StalledWork) GetWork() string {
@@ -4170,7 +4367,7 @@ type StoredWork struct {
 
 func (x *StoredWork) Reset() {
 	*x = StoredWork{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4182,7 +4379,7 @@ func (x *StoredWork) String() string {
 func (*StoredWork) ProtoMessage() {}
 
 func (x *StoredWork) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[37]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4195,7 +4392,7 @@ func (x *StoredWork) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StoredWork.ProtoReflect.Descriptor instead.
 func (*StoredWork) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{37}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *StoredWork) GetKind() string {
@@ -4291,7 +4488,7 @@ type SlowStep struct {
 
 func (x *SlowStep) Reset() {
 	*x = SlowStep{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4303,7 +4500,7 @@ func (x *SlowStep) String() string {
 func (*SlowStep) ProtoMessage() {}
 
 func (x *SlowStep) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[38]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4316,7 +4513,7 @@ func (x *SlowStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use SlowStep.ProtoReflect.Descriptor instead.
 func (*SlowStep) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{38}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *SlowStep) GetKind() string {
@@ -4387,7 +4584,7 @@ type FailingMessages struct {
 
 func (x *FailingMessages) Reset() {
 	*x = FailingMessages{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4399,7 +4596,7 @@ func (x *FailingMessages) String() string {
 func (*FailingMessages) ProtoMessage() {}
 
 func (x *FailingMessages) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[39]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4412,7 +4609,7 @@ func (x *FailingMessages) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailingMessages.ProtoReflect.Descriptor instead.
 func (*FailingMessages) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{39}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *FailingMessages) GetKind() string {
@@ -4497,16 +4694,18 @@ type DeadLetterSelection struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	Kind  string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
 	// With a key, only the dead letters that this actor stores. With an ID, only this one.
-	Key           string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	Id            uint64 `protobuf:"varint,3,opt,name=id,proto3" json:"id,omitempty"`
-	Method        string `protobuf:"bytes,4,opt,name=method,proto3" json:"method,omitempty"`
+	Key    string `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Id     uint64 `protobuf:"varint,3,opt,name=id,proto3" json:"id,omitempty"`
+	Method string `protobuf:"bytes,4,opt,name=method,proto3" json:"method,omitempty"`
+	// Leaves out what has become a dead letter after this time, also for a second time after a resend.
+	Until         *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=until,proto3" json:"until,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *DeadLetterSelection) Reset() {
 	*x = DeadLetterSelection{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4518,7 +4717,7 @@ func (x *DeadLetterSelection) String() string {
 func (*DeadLetterSelection) ProtoMessage() {}
 
 func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[40]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4531,7 +4730,7 @@ func (x *DeadLetterSelection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeadLetterSelection.ProtoReflect.Descriptor instead.
 func (*DeadLetterSelection) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{40}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *DeadLetterSelection) GetKind() string {
@@ -4562,6 +4761,13 @@ func (x *DeadLetterSelection) GetMethod() string {
 	return ""
 }
 
+func (x *DeadLetterSelection) GetUntil() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Until
+	}
+	return nil
+}
+
 type ResendDeadLettersRequest struct {
 	state     protoimpl.MessageState `protogen:"open.v1"`
 	Selection *DeadLetterSelection   `protobuf:"bytes,1,opt,name=selection,proto3" json:"selection,omitempty"`
@@ -4574,7 +4780,7 @@ type ResendDeadLettersRequest struct {
 
 func (x *ResendDeadLettersRequest) Reset() {
 	*x = ResendDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4586,7 +4792,7 @@ func (x *ResendDeadLettersRequest) String() string {
 func (*ResendDeadLettersRequest) ProtoMessage() {}
 
 func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[41]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4599,7 +4805,7 @@ func (x *ResendDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{41}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *ResendDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -4633,7 +4839,7 @@ type ResendDeadLettersResponse struct {
 
 func (x *ResendDeadLettersResponse) Reset() {
 	*x = ResendDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4645,7 +4851,7 @@ func (x *ResendDeadLettersResponse) String() string {
 func (*ResendDeadLettersResponse) ProtoMessage() {}
 
 func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[42]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4658,7 +4864,7 @@ func (x *ResendDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResendDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*ResendDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{42}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ResendDeadLettersResponse) GetResent() uint32 {
@@ -4687,7 +4893,7 @@ type DiscardDeadLettersRequest struct {
 
 func (x *DiscardDeadLettersRequest) Reset() {
 	*x = DiscardDeadLettersRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4699,7 +4905,7 @@ func (x *DiscardDeadLettersRequest) String() string {
 func (*DiscardDeadLettersRequest) ProtoMessage() {}
 
 func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[43]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4712,7 +4918,7 @@ func (x *DiscardDeadLettersRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersRequest.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{43}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *DiscardDeadLettersRequest) GetSelection() *DeadLetterSelection {
@@ -4746,7 +4952,7 @@ type DiscardDeadLettersResponse struct {
 
 func (x *DiscardDeadLettersResponse) Reset() {
 	*x = DiscardDeadLettersResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4758,7 +4964,7 @@ func (x *DiscardDeadLettersResponse) String() string {
 func (*DiscardDeadLettersResponse) ProtoMessage() {}
 
 func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[44]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4771,7 +4977,7 @@ func (x *DiscardDeadLettersResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiscardDeadLettersResponse.ProtoReflect.Descriptor instead.
 func (*DiscardDeadLettersResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{44}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *DiscardDeadLettersResponse) GetDiscarded() uint32 {
@@ -4798,7 +5004,7 @@ type PassivateActorRequest struct {
 
 func (x *PassivateActorRequest) Reset() {
 	*x = PassivateActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4810,7 +5016,7 @@ func (x *PassivateActorRequest) String() string {
 func (*PassivateActorRequest) ProtoMessage() {}
 
 func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[45]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4823,7 +5029,7 @@ func (x *PassivateActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorRequest.ProtoReflect.Descriptor instead.
 func (*PassivateActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{45}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *PassivateActorRequest) GetKind() string {
@@ -4852,7 +5058,7 @@ type PassivateActorResponse struct {
 
 func (x *PassivateActorResponse) Reset() {
 	*x = PassivateActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4864,7 +5070,7 @@ func (x *PassivateActorResponse) String() string {
 func (*PassivateActorResponse) ProtoMessage() {}
 
 func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[46]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4877,7 +5083,7 @@ func (x *PassivateActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PassivateActorResponse.ProtoReflect.Descriptor instead.
 func (*PassivateActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{46}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *PassivateActorResponse) GetWasInMemory() bool {
@@ -4906,7 +5112,7 @@ type GetStateSchemasRequest struct {
 
 func (x *GetStateSchemasRequest) Reset() {
 	*x = GetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4918,7 +5124,7 @@ func (x *GetStateSchemasRequest) String() string {
 func (*GetStateSchemasRequest) ProtoMessage() {}
 
 func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[47]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4931,7 +5137,7 @@ func (x *GetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{47}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *GetStateSchemasRequest) GetKind() string {
@@ -4970,7 +5176,7 @@ type GetStateSchemasResponse struct {
 
 func (x *GetStateSchemasResponse) Reset() {
 	*x = GetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4982,7 +5188,7 @@ func (x *GetStateSchemasResponse) String() string {
 func (*GetStateSchemasResponse) ProtoMessage() {}
 
 func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[48]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4995,7 +5201,7 @@ func (x *GetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*GetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{48}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *GetStateSchemasResponse) GetSchemas() [][]byte {
@@ -5064,7 +5270,7 @@ type Schemas struct {
 
 func (x *Schemas) Reset() {
 	*x = Schemas{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5076,7 +5282,7 @@ func (x *Schemas) String() string {
 func (*Schemas) ProtoMessage() {}
 
 func (x *Schemas) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[49]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5089,7 +5295,7 @@ func (x *Schemas) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Schemas.ProtoReflect.Descriptor instead.
 func (*Schemas) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{49}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Schemas) GetSchemas() [][]byte {
@@ -5108,7 +5314,7 @@ type ResetStateSchemasRequest struct {
 
 func (x *ResetStateSchemasRequest) Reset() {
 	*x = ResetStateSchemasRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5120,7 +5326,7 @@ func (x *ResetStateSchemasRequest) String() string {
 func (*ResetStateSchemasRequest) ProtoMessage() {}
 
 func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[50]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5133,7 +5339,7 @@ func (x *ResetStateSchemasRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasRequest.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{50}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *ResetStateSchemasRequest) GetKind() string {
@@ -5153,7 +5359,7 @@ type ResetStateSchemasResponse struct {
 
 func (x *ResetStateSchemasResponse) Reset() {
 	*x = ResetStateSchemasResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5165,7 +5371,7 @@ func (x *ResetStateSchemasResponse) String() string {
 func (*ResetStateSchemasResponse) ProtoMessage() {}
 
 func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[51]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5178,7 +5384,7 @@ func (x *ResetStateSchemasResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResetStateSchemasResponse.ProtoReflect.Descriptor instead.
 func (*ResetStateSchemasResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{51}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *ResetStateSchemasResponse) GetWasKnown() bool {
@@ -5198,7 +5404,7 @@ type DeleteActorRequest struct {
 
 func (x *DeleteActorRequest) Reset() {
 	*x = DeleteActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5210,7 +5416,7 @@ func (x *DeleteActorRequest) String() string {
 func (*DeleteActorRequest) ProtoMessage() {}
 
 func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[52]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5223,7 +5429,7 @@ func (x *DeleteActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorRequest.ProtoReflect.Descriptor instead.
 func (*DeleteActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{52}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *DeleteActorRequest) GetKind() string {
@@ -5250,7 +5456,7 @@ type DeleteActorResponse struct {
 
 func (x *DeleteActorResponse) Reset() {
 	*x = DeleteActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5262,7 +5468,7 @@ func (x *DeleteActorResponse) String() string {
 func (*DeleteActorResponse) ProtoMessage() {}
 
 func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[53]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5275,7 +5481,7 @@ func (x *DeleteActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DeleteActorResponse.ProtoReflect.Descriptor instead.
 func (*DeleteActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{53}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *DeleteActorResponse) GetFound() bool {
@@ -5295,7 +5501,7 @@ type DrainNodeRequest struct {
 
 func (x *DrainNodeRequest) Reset() {
 	*x = DrainNodeRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5307,7 +5513,7 @@ func (x *DrainNodeRequest) String() string {
 func (*DrainNodeRequest) ProtoMessage() {}
 
 func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[54]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5320,7 +5526,7 @@ func (x *DrainNodeRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeRequest.ProtoReflect.Descriptor instead.
 func (*DrainNodeRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{54}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *DrainNodeRequest) GetNode() string {
@@ -5342,7 +5548,7 @@ type DrainNodeResponse struct {
 
 func (x *DrainNodeResponse) Reset() {
 	*x = DrainNodeResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5354,7 +5560,7 @@ func (x *DrainNodeResponse) String() string {
 func (*DrainNodeResponse) ProtoMessage() {}
 
 func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[55]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5367,7 +5573,7 @@ func (x *DrainNodeResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DrainNodeResponse.ProtoReflect.Descriptor instead.
 func (*DrainNodeResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{55}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *DrainNodeResponse) GetWasDraining() bool {
@@ -5392,7 +5598,7 @@ type GetStatisticsRequest struct {
 
 func (x *GetStatisticsRequest) Reset() {
 	*x = GetStatisticsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5404,7 +5610,7 @@ func (x *GetStatisticsRequest) String() string {
 func (*GetStatisticsRequest) ProtoMessage() {}
 
 func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[56]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5417,7 +5623,7 @@ func (x *GetStatisticsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsRequest.ProtoReflect.Descriptor instead.
 func (*GetStatisticsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{56}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
 }
 
 type GetStatisticsResponse struct {
@@ -5431,7 +5637,7 @@ type GetStatisticsResponse struct {
 
 func (x *GetStatisticsResponse) Reset() {
 	*x = GetStatisticsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5443,7 +5649,7 @@ func (x *GetStatisticsResponse) String() string {
 func (*GetStatisticsResponse) ProtoMessage() {}
 
 func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[57]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5456,7 +5662,7 @@ func (x *GetStatisticsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GetStatisticsResponse.ProtoReflect.Descriptor instead.
 func (*GetStatisticsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{57}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *GetStatisticsResponse) GetTime() *timestamppb.Timestamp {
@@ -5497,7 +5703,7 @@ type MethodStatistics struct {
 
 func (x *MethodStatistics) Reset() {
 	*x = MethodStatistics{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5509,7 +5715,7 @@ func (x *MethodStatistics) String() string {
 func (*MethodStatistics) ProtoMessage() {}
 
 func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[58]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5522,7 +5728,7 @@ func (x *MethodStatistics) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodStatistics.ProtoReflect.Descriptor instead.
 func (*MethodStatistics) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{58}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *MethodStatistics) GetNode() string {
@@ -5580,7 +5786,7 @@ type Histogram struct {
 
 func (x *Histogram) Reset() {
 	*x = Histogram{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5592,7 +5798,7 @@ func (x *Histogram) String() string {
 func (*Histogram) ProtoMessage() {}
 
 func (x *Histogram) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[59]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5605,7 +5811,7 @@ func (x *Histogram) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Histogram.ProtoReflect.Descriptor instead.
 func (*Histogram) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{59}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Histogram) GetLimits() []float64 {
@@ -5641,7 +5847,7 @@ type WatchEventsRequest struct {
 
 func (x *WatchEventsRequest) Reset() {
 	*x = WatchEventsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5653,7 +5859,7 @@ func (x *WatchEventsRequest) String() string {
 func (*WatchEventsRequest) ProtoMessage() {}
 
 func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[60]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5666,7 +5872,7 @@ func (x *WatchEventsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsRequest.ProtoReflect.Descriptor instead.
 func (*WatchEventsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{60}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *WatchEventsRequest) GetHistory() uint32 {
@@ -5692,7 +5898,7 @@ type WatchEventsResponse struct {
 
 func (x *WatchEventsResponse) Reset() {
 	*x = WatchEventsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5704,7 +5910,7 @@ func (x *WatchEventsResponse) String() string {
 func (*WatchEventsResponse) ProtoMessage() {}
 
 func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[61]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5717,7 +5923,7 @@ func (x *WatchEventsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use WatchEventsResponse.ProtoReflect.Descriptor instead.
 func (*WatchEventsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{61}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *WatchEventsResponse) GetEvent() *Event {
@@ -5748,7 +5954,7 @@ type Event struct {
 
 func (x *Event) Reset() {
 	*x = Event{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5760,7 +5966,7 @@ func (x *Event) String() string {
 func (*Event) ProtoMessage() {}
 
 func (x *Event) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[62]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5773,7 +5979,7 @@ func (x *Event) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Event.ProtoReflect.Descriptor instead.
 func (*Event) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{62}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *Event) GetTime() *timestamppb.Timestamp {
@@ -5847,7 +6053,7 @@ type ListIndexesRequest struct {
 
 func (x *ListIndexesRequest) Reset() {
 	*x = ListIndexesRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5859,7 +6065,7 @@ func (x *ListIndexesRequest) String() string {
 func (*ListIndexesRequest) ProtoMessage() {}
 
 func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[63]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5872,7 +6078,7 @@ func (x *ListIndexesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesRequest.ProtoReflect.Descriptor instead.
 func (*ListIndexesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{63}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
 }
 
 type ListIndexesResponse struct {
@@ -5885,7 +6091,7 @@ type ListIndexesResponse struct {
 
 func (x *ListIndexesResponse) Reset() {
 	*x = ListIndexesResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5897,7 +6103,7 @@ func (x *ListIndexesResponse) String() string {
 func (*ListIndexesResponse) ProtoMessage() {}
 
 func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[64]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5910,7 +6116,7 @@ func (x *ListIndexesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListIndexesResponse.ProtoReflect.Descriptor instead.
 func (*ListIndexesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{64}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
 }
 
 func (x *ListIndexesResponse) GetKinds() []*KindIndexes {
@@ -5943,7 +6149,7 @@ type KindIndexes struct {
 
 func (x *KindIndexes) Reset() {
 	*x = KindIndexes{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5955,7 +6161,7 @@ func (x *KindIndexes) String() string {
 func (*KindIndexes) ProtoMessage() {}
 
 func (x *KindIndexes) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[65]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5968,7 +6174,7 @@ func (x *KindIndexes) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KindIndexes.ProtoReflect.Descriptor instead.
 func (*KindIndexes) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{65}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
 }
 
 func (x *KindIndexes) GetKind() string {
@@ -6042,7 +6248,7 @@ type ActorPass struct {
 
 func (x *ActorPass) Reset() {
 	*x = ActorPass{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6054,7 +6260,7 @@ func (x *ActorPass) String() string {
 func (*ActorPass) ProtoMessage() {}
 
 func (x *ActorPass) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[66]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6067,7 +6273,7 @@ func (x *ActorPass) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ActorPass.ProtoReflect.Descriptor instead.
 func (*ActorPass) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{66}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
 }
 
 func (x *ActorPass) GetBegan() *timestamppb.Timestamp {
@@ -6139,7 +6345,7 @@ type FailedShard struct {
 
 func (x *FailedShard) Reset() {
 	*x = FailedShard{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6151,7 +6357,7 @@ func (x *FailedShard) String() string {
 func (*FailedShard) ProtoMessage() {}
 
 func (x *FailedShard) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[67]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6164,7 +6370,7 @@ func (x *FailedShard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FailedShard.ProtoReflect.Descriptor instead.
 func (*FailedShard) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{67}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
 }
 
 func (x *FailedShard) GetNumber() uint32 {
@@ -6206,7 +6412,7 @@ type RefreshActorsRequest struct {
 
 func (x *RefreshActorsRequest) Reset() {
 	*x = RefreshActorsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6218,7 +6424,7 @@ func (x *RefreshActorsRequest) String() string {
 func (*RefreshActorsRequest) ProtoMessage() {}
 
 func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[68]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6231,7 +6437,7 @@ func (x *RefreshActorsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsRequest.ProtoReflect.Descriptor instead.
 func (*RefreshActorsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{68}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
 }
 
 func (x *RefreshActorsRequest) GetKind() string {
@@ -6258,7 +6464,7 @@ type RefreshActorsResponse struct {
 
 func (x *RefreshActorsResponse) Reset() {
 	*x = RefreshActorsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6270,7 +6476,7 @@ func (x *RefreshActorsResponse) String() string {
 func (*RefreshActorsResponse) ProtoMessage() {}
 
 func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[69]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6283,7 +6489,7 @@ func (x *RefreshActorsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RefreshActorsResponse.ProtoReflect.Descriptor instead.
 func (*RefreshActorsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{69}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
 }
 
 func (x *RefreshActorsResponse) GetStarted() bool {
@@ -6301,7 +6507,7 @@ type ResumeClusterRequest struct {
 
 func (x *ResumeClusterRequest) Reset() {
 	*x = ResumeClusterRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6313,7 +6519,7 @@ func (x *ResumeClusterRequest) String() string {
 func (*ResumeClusterRequest) ProtoMessage() {}
 
 func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[70]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6326,7 +6532,7 @@ func (x *ResumeClusterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterRequest.ProtoReflect.Descriptor instead.
 func (*ResumeClusterRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{70}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
 }
 
 type ResumeClusterResponse struct {
@@ -6339,7 +6545,7 @@ type ResumeClusterResponse struct {
 
 func (x *ResumeClusterResponse) Reset() {
 	*x = ResumeClusterResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6351,7 +6557,7 @@ func (x *ResumeClusterResponse) String() string {
 func (*ResumeClusterResponse) ProtoMessage() {}
 
 func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[71]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6364,7 +6570,7 @@ func (x *ResumeClusterResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResumeClusterResponse.ProtoReflect.Descriptor instead.
 func (*ResumeClusterResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{71}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
 }
 
 func (x *ResumeClusterResponse) GetWasPaused() bool {
@@ -6375,18 +6581,23 @@ func (x *ResumeClusterResponse) GetWasPaused() bool {
 }
 
 type ChangeTimerRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	Name          string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
-	Change        TimerChange            `protobuf:"varint,4,opt,name=change,proto3,enum=cajun.admin.v1.TimerChange" json:"change,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Kind   string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key    string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Name   string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
+	Change TimerChange            `protobuf:"varint,4,opt,name=change,proto3,enum=cajun.admin.v1.TimerChange" json:"change,omitempty"`
+	// The due time that the operator has seen. A skip, a run or a removal fails with FAILED_PRECONDITION if the timer has another one, and
+	// with UNIMPLEMENTED if the actor's node is too old to check that.
+	Due *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=due,proto3" json:"due,omitempty"`
+	// A repeat of the request with the same key has no further effect, and gets the first reply. The actor remembers it for 24 hours.
+	IdempotencyKey string `protobuf:"bytes,6,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ChangeTimerRequest) Reset() {
 	*x = ChangeTimerRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6398,7 +6609,7 @@ func (x *ChangeTimerRequest) String() string {
 func (*ChangeTimerRequest) ProtoMessage() {}
 
 func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[72]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6411,7 +6622,7 @@ func (x *ChangeTimerRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerRequest.ProtoReflect.Descriptor instead.
 func (*ChangeTimerRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{72}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
 }
 
 func (x *ChangeTimerRequest) GetKind() string {
@@ -6442,6 +6653,20 @@ func (x *ChangeTimerRequest) GetChange() TimerChange {
 	return TimerChange_TIMER_CHANGE_UNSPECIFIED
 }
 
+func (x *ChangeTimerRequest) GetDue() *timestamppb.Timestamp {
+	if x != nil {
+		return x.Due
+	}
+	return nil
+}
+
+func (x *ChangeTimerRequest) GetIdempotencyKey() string {
+	if x != nil {
+		return x.IdempotencyKey
+	}
+	return ""
+}
+
 type ChangeTimerResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// False if the actor has no timer with this name.
@@ -6452,7 +6677,7 @@ type ChangeTimerResponse struct {
 
 func (x *ChangeTimerResponse) Reset() {
 	*x = ChangeTimerResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6464,7 +6689,7 @@ func (x *ChangeTimerResponse) String() string {
 func (*ChangeTimerResponse) ProtoMessage() {}
 
 func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[73]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6477,7 +6702,7 @@ func (x *ChangeTimerResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeTimerResponse.ProtoReflect.Descriptor instead.
 func (*ChangeTimerResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{73}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
 }
 
 func (x *ChangeTimerResponse) GetFound() bool {
@@ -6488,18 +6713,20 @@ func (x *ChangeTimerResponse) GetFound() bool {
 }
 
 type ChangeProcessRequest struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Kind          string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	Key           string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
-	Id            uint64                 `protobuf:"varint,3,opt,name=id,proto3" json:"id,omitempty"`
-	Change        ProcessChange          `protobuf:"varint,4,opt,name=change,proto3,enum=cajun.admin.v1.ProcessChange" json:"change,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	state  protoimpl.MessageState `protogen:"open.v1"`
+	Kind   string                 `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
+	Key    string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
+	Id     uint64                 `protobuf:"varint,3,opt,name=id,proto3" json:"id,omitempty"`
+	Change ProcessChange          `protobuf:"varint,4,opt,name=change,proto3,enum=cajun.admin.v1.ProcessChange" json:"change,omitempty"`
+	// A repeat of the request with the same key has no further effect, and gets the first reply. The actor remembers it for 24 hours.
+	IdempotencyKey string `protobuf:"bytes,5,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ChangeProcessRequest) Reset() {
 	*x = ChangeProcessRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6511,7 +6738,7 @@ func (x *ChangeProcessRequest) String() string {
 func (*ChangeProcessRequest) ProtoMessage() {}
 
 func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[74]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6524,7 +6751,7 @@ func (x *ChangeProcessRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessRequest.ProtoReflect.Descriptor instead.
 func (*ChangeProcessRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{74}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
 }
 
 func (x *ChangeProcessRequest) GetKind() string {
@@ -6555,6 +6782,13 @@ func (x *ChangeProcessRequest) GetChange() ProcessChange {
 	return ProcessChange_PROCESS_CHANGE_UNSPECIFIED
 }
 
+func (x *ChangeProcessRequest) GetIdempotencyKey() string {
+	if x != nil {
+		return x.IdempotencyKey
+	}
+	return ""
+}
+
 type ChangeProcessResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// False if the actor has no such process, or if it has ended.
@@ -6565,7 +6799,7 @@ type ChangeProcessResponse struct {
 
 func (x *ChangeProcessResponse) Reset() {
 	*x = ChangeProcessResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6577,7 +6811,7 @@ func (x *ChangeProcessResponse) String() string {
 func (*ChangeProcessResponse) ProtoMessage() {}
 
 func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[75]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6590,7 +6824,7 @@ func (x *ChangeProcessResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeProcessResponse.ProtoReflect.Descriptor instead.
 func (*ChangeProcessResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{75}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
 }
 
 func (x *ChangeProcessResponse) GetFound() bool {
@@ -6624,7 +6858,7 @@ type ReadTableRequest struct {
 
 func (x *ReadTableRequest) Reset() {
 	*x = ReadTableRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6636,7 +6870,7 @@ func (x *ReadTableRequest) String() string {
 func (*ReadTableRequest) ProtoMessage() {}
 
 func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[76]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6649,7 +6883,7 @@ func (x *ReadTableRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableRequest.ProtoReflect.Descriptor instead.
 func (*ReadTableRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{76}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
 }
 
 func (x *ReadTableRequest) GetKind() string {
@@ -6738,7 +6972,7 @@ type ReadTableResponse struct {
 
 func (x *ReadTableResponse) Reset() {
 	*x = ReadTableResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6750,7 +6984,7 @@ func (x *ReadTableResponse) String() string {
 func (*ReadTableResponse) ProtoMessage() {}
 
 func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[77]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6763,7 +6997,7 @@ func (x *ReadTableResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ReadTableResponse.ProtoReflect.Descriptor instead.
 func (*ReadTableResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{77}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
 }
 
 func (x *ReadTableResponse) GetColumns() []*TableColumn {
@@ -6814,7 +7048,7 @@ type TableColumn struct {
 
 func (x *TableColumn) Reset() {
 	*x = TableColumn{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6826,7 +7060,7 @@ func (x *TableColumn) String() string {
 func (*TableColumn) ProtoMessage() {}
 
 func (x *TableColumn) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[78]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6839,7 +7073,7 @@ func (x *TableColumn) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableColumn.ProtoReflect.Descriptor instead.
 func (*TableColumn) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{78}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
 }
 
 func (x *TableColumn) GetName() string {
@@ -6881,7 +7115,7 @@ type TableRow struct {
 
 func (x *TableRow) Reset() {
 	*x = TableRow{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6893,7 +7127,7 @@ func (x *TableRow) String() string {
 func (*TableRow) ProtoMessage() {}
 
 func (x *TableRow) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[79]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6906,7 +7140,7 @@ func (x *TableRow) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TableRow.ProtoReflect.Descriptor instead.
 func (*TableRow) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{79}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
 }
 
 func (x *TableRow) GetKey() string {
@@ -6932,7 +7166,7 @@ type ListMethodsRequest struct {
 
 func (x *ListMethodsRequest) Reset() {
 	*x = ListMethodsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6944,7 +7178,7 @@ func (x *ListMethodsRequest) String() string {
 func (*ListMethodsRequest) ProtoMessage() {}
 
 func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[80]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6957,7 +7191,7 @@ func (x *ListMethodsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsRequest.ProtoReflect.Descriptor instead.
 func (*ListMethodsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{80}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
 }
 
 func (x *ListMethodsRequest) GetKind() string {
@@ -6976,7 +7210,7 @@ type ListMethodsResponse struct {
 
 func (x *ListMethodsResponse) Reset() {
 	*x = ListMethodsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6988,7 +7222,7 @@ func (x *ListMethodsResponse) String() string {
 func (*ListMethodsResponse) ProtoMessage() {}
 
 func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[81]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7001,7 +7235,7 @@ func (x *ListMethodsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListMethodsResponse.ProtoReflect.Descriptor instead.
 func (*ListMethodsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{81}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
 }
 
 func (x *ListMethodsResponse) GetMethods() []*MethodDescription {
@@ -7027,7 +7261,7 @@ type MethodDescription struct {
 
 func (x *MethodDescription) Reset() {
 	*x = MethodDescription{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7039,7 +7273,7 @@ func (x *MethodDescription) String() string {
 func (*MethodDescription) ProtoMessage() {}
 
 func (x *MethodDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[82]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7052,7 +7286,7 @@ func (x *MethodDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MethodDescription.ProtoReflect.Descriptor instead.
 func (*MethodDescription) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{82}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{84}
 }
 
 func (x *MethodDescription) GetName() string {
@@ -7106,7 +7340,7 @@ type CallActorRequest struct {
 
 func (x *CallActorRequest) Reset() {
 	*x = CallActorRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7118,7 +7352,7 @@ func (x *CallActorRequest) String() string {
 func (*CallActorRequest) ProtoMessage() {}
 
 func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[83]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7131,7 +7365,7 @@ func (x *CallActorRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorRequest.ProtoReflect.Descriptor instead.
 func (*CallActorRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{83}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{85}
 }
 
 func (x *CallActorRequest) GetKind() string {
@@ -7189,7 +7423,7 @@ type CallActorResponse struct {
 
 func (x *CallActorResponse) Reset() {
 	*x = CallActorResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7201,7 +7435,7 @@ func (x *CallActorResponse) String() string {
 func (*CallActorResponse) ProtoMessage() {}
 
 func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[84]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7214,7 +7448,7 @@ func (x *CallActorResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use CallActorResponse.ProtoReflect.Descriptor instead.
 func (*CallActorResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{84}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{86}
 }
 
 func (x *CallActorResponse) GetEffect() *v11.Effect {
@@ -7259,7 +7493,7 @@ type ListApprovalsRequest struct {
 
 func (x *ListApprovalsRequest) Reset() {
 	*x = ListApprovalsRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7271,7 +7505,7 @@ func (x *ListApprovalsRequest) String() string {
 func (*ListApprovalsRequest) ProtoMessage() {}
 
 func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[85]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7284,7 +7518,7 @@ func (x *ListApprovalsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsRequest.ProtoReflect.Descriptor instead.
 func (*ListApprovalsRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{85}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{87}
 }
 
 func (x *ListApprovalsRequest) GetAll() bool {
@@ -7325,7 +7559,7 @@ type ListApprovalsResponse struct {
 
 func (x *ListApprovalsResponse) Reset() {
 	*x = ListApprovalsResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7337,7 +7571,7 @@ func (x *ListApprovalsResponse) String() string {
 func (*ListApprovalsResponse) ProtoMessage() {}
 
 func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[86]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7350,7 +7584,7 @@ func (x *ListApprovalsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListApprovalsResponse.ProtoReflect.Descriptor instead.
 func (*ListApprovalsResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{86}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{88}
 }
 
 func (x *ListApprovalsResponse) GetApprovals() []*Approval {
@@ -7392,7 +7626,7 @@ type Approval struct {
 
 func (x *Approval) Reset() {
 	*x = Approval{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[89]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7404,7 +7638,7 @@ func (x *Approval) String() string {
 func (*Approval) ProtoMessage() {}
 
 func (x *Approval) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[87]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[89]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7417,7 +7651,7 @@ func (x *Approval) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Approval.ProtoReflect.Descriptor instead.
 func (*Approval) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{87}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{89}
 }
 
 func (x *Approval) GetId() string {
@@ -7525,7 +7759,7 @@ type DecideApprovalRequest struct {
 
 func (x *DecideApprovalRequest) Reset() {
 	*x = DecideApprovalRequest{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[90]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7537,7 +7771,7 @@ func (x *DecideApprovalRequest) String() string {
 func (*DecideApprovalRequest) ProtoMessage() {}
 
 func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[88]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[90]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7550,7 +7784,7 @@ func (x *DecideApprovalRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalRequest.ProtoReflect.Descriptor instead.
 func (*DecideApprovalRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{88}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{90}
 }
 
 func (x *DecideApprovalRequest) GetId() string {
@@ -7591,7 +7825,7 @@ type DecideApprovalResponse struct {
 
 func (x *DecideApprovalResponse) Reset() {
 	*x = DecideApprovalResponse{}
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[89]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[91]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -7603,7 +7837,7 @@ func (x *DecideApprovalResponse) String() string {
 func (*DecideApprovalResponse) ProtoMessage() {}
 
 func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_admin_proto_msgTypes[89]
+	mi := &file_cajun_admin_v1_admin_proto_msgTypes[91]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -7616,7 +7850,7 @@ func (x *DecideApprovalResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DecideApprovalResponse.ProtoReflect.Descriptor instead.
 func (*DecideApprovalResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{89}
+	return file_cajun_admin_v1_admin_proto_rawDescGZIP(), []int{91}
 }
 
 func (x *DecideApprovalResponse) GetApproval() *Approval {
@@ -7633,7 +7867,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/queue.proto\x1a\x1ccajun/effect/v1/effect.proto\x1a\x1ecajun/history/v1/history.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
 	"\x11GetClusterRequest\x12\x1f\n" +
 	"\vwith_shards\x18\x01 \x01(\bR\n" +
-	"withShards\"\x88\x02\n" +
+	"withShards\"\xee\x02\n" +
 	"\x12GetClusterResponse\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1f\n" +
 	"\vanswered_by\x18\x02 \x01(\tR\n" +
@@ -7642,7 +7876,12 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x05kinds\x18\x04 \x03(\v2\x14.cajun.admin.v1.KindR\x05kinds\x12-\n" +
 	"\x06shards\x18\x05 \x03(\v2\x15.cajun.admin.v1.ShardR\x06shards\x12\x18\n" +
 	"\amissing\x18\x06 \x03(\tR\amissing\x12\x16\n" +
-	"\x06paused\x18\a \x01(\bR\x06paused\"\xb6\x02\n" +
+	"\x06paused\x18\a \x01(\bR\x06paused\x12=\n" +
+	"\vpermissions\x18\b \x01(\v2\x1b.cajun.admin.v1.PermissionsR\vpermissions\x12%\n" +
+	"\x0eguards_changes\x18\t \x01(\bR\rguardsChanges\";\n" +
+	"\vPermissions\x12\x12\n" +
+	"\x04data\x18\x01 \x01(\bR\x04data\x12\x18\n" +
+	"\achanges\x18\x02 \x01(\bR\achanges\"\xb6\x02\n" +
 	"\x06Member\x12\x18\n" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x12\x18\n" +
@@ -7655,7 +7894,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06leader\x18\b \x01(\bR\x06leader\x12\x16\n" +
 	"\x06reason\x18\t \x01(\tR\x06reason\x12,\n" +
 	"\x04load\x18\n" +
-	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\x87\x04\n" +
+	" \x01(\v2\x18.cajun.admin.v1.NodeLoadR\x04load\"\xca\x04\n" +
 	"\bNodeLoad\x124\n" +
 	"\astarted\x18\x01 \x01(\v2\x1a.google.protobuf.TimestampR\astarted\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x16\n" +
@@ -7675,7 +7914,12 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x05lanes\x18\v \x03(\v2\x14.cajun.admin.v1.LaneR\x05lanes\x12=\n" +
 	"\rbusiest_homes\x18\f \x03(\v2\x18.cajun.admin.v1.BusyHomeR\fbusiestHomes\x12\"\n" +
 	"\n" +
-	"full_store\x18\r \x01(\tB\x03\x80\x01\x01R\tfullStore\"e\n" +
+	"full_store\x18\r \x01(\tB\x03\x80\x01\x01R\tfullStore\x12A\n" +
+	"\rawaited_steps\x18\x0e \x01(\v2\x1c.cajun.admin.v1.AwaitedStepsR\fawaitedSteps\"\x96\x01\n" +
+	"\fAwaitedSteps\x12\x14\n" +
+	"\x05count\x18\x01 \x01(\rR\x05count\x122\n" +
+	"\alongest\x18\x02 \x01(\v2\x18.cajun.admin.v1.SlowStepR\alongest\x12<\n" +
+	"\flongest_time\x18\x03 \x01(\v2\x19.google.protobuf.DurationR\vlongestTime\"e\n" +
 	"\bBusyHome\x12\x16\n" +
 	"\x06option\x18\x01 \x01(\tR\x06option\x12\x17\n" +
 	"\x04home\x18\x02 \x01(\tB\x03\x80\x01\x01R\x04home\x12(\n" +
@@ -7698,7 +7942,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\asession\x18\x01 \x01(\tR\asession\x12\x12\n" +
 	"\x04name\x18\x02 \x01(\tR\x04name\x120\n" +
 	"\x05since\x18\x03 \x01(\v2\x1a.google.protobuf.TimestampR\x05since\x12\x14\n" +
-	"\x05error\x18\x04 \x01(\tR\x05error\"\xc9\x01\n" +
+	"\x05error\x18\x04 \x01(\tR\x05error\"\xe7\x01\n" +
 	"\x04Kind\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
 	"\x06shards\x18\x02 \x01(\rR\x06shards\x12\x14\n" +
@@ -7707,13 +7951,16 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\amethods\x18\x05 \x03(\tR\amethods\x12\x14\n" +
 	"\x05names\x18\x06 \x03(\tR\x05names\x12\x12\n" +
 	"\x04home\x18\a \x01(\tR\x04home\x12#\n" +
-	"\rhas_processes\x18\b \x01(\bR\fhasProcesses\"w\n" +
+	"\rhas_processes\x18\b \x01(\bR\fhasProcesses\x12\x1c\n" +
+	"\tprocesses\x18\t \x03(\tR\tprocesses\"\xb0\x01\n" +
 	"\x05Shard\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06number\x18\x02 \x01(\rR\x06number\x12\x14\n" +
 	"\x05owner\x18\x03 \x01(\tR\x05owner\x12\x14\n" +
 	"\x05epoch\x18\x04 \x01(\x04R\x05epoch\x12\x16\n" +
-	"\x06target\x18\x05 \x01(\tR\x06target\"\xb4\x01\n" +
+	"\x06target\x18\x05 \x01(\tR\x06target\x12&\n" +
+	"\fserves_calls\x18\x06 \x01(\bH\x00R\vservesCalls\x88\x01\x01B\x0f\n" +
+	"\r_serves_calls\"\xb4\x01\n" +
 	"\x11ListActorsRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\"\n" +
 	"\n" +
@@ -7966,7 +8213,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06paused\x18\x04 \x01(\bR\x06paused\"p\n" +
 	"\x12ListTimersResponse\x12-\n" +
 	"\x06timers\x18\x01 \x03(\v2\x15.cajun.admin.v1.TimerR\x06timers\x12+\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\x86\x03\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\xe2\x03\n" +
 	"\n" +
 	"DeadLetter\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
@@ -7981,7 +8228,10 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\fnext_attempt\x18\n" +
 	" \x01(\v2\x1a.google.protobuf.TimestampR\vnextAttempt\x12%\n" +
 	"\x0emaybe_executed\x18\v \x01(\bR\rmaybeExecuted\x12!\n" +
-	"\fblocks_queue\x18\f \x01(\bR\vblocksQueue\"\xb2\x01\n" +
+	"\fblocks_queue\x18\f \x01(\bR\vblocksQueue\x12\x1d\n" +
+	"\n" +
+	"is_process\x18\r \x01(\bR\tisProcess\x12;\n" +
+	"\arequest\x18\x0e \x01(\v2\x1c.cajun.admin.v1.ProcessValueB\x03\x80\x01\x01R\arequest\"\xd7\x01\n" +
 	"\x16ListDeadLettersRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x1b\n" +
@@ -7989,11 +8239,13 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\n" +
 	"page_token\x18\x04 \x01(\tB\x03\x80\x01\x01R\tpageToken\x12\x15\n" +
 	"\x03key\x18\x05 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x14\n" +
-	"\x05count\x18\x06 \x01(\bR\x05count\"\xaa\x01\n" +
+	"\x05count\x18\x06 \x01(\bR\x05count\x12#\n" +
+	"\rwith_requests\x18\x14 \x01(\bR\fwithRequests\"\xde\x01\n" +
 	"\x17ListDeadLettersResponse\x12=\n" +
 	"\fdead_letters\x18\x01 \x03(\v2\x1a.cajun.admin.v1.DeadLetterR\vdeadLetters\x12+\n" +
 	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\x12\x19\n" +
-	"\x05total\x18\x03 \x01(\x04H\x00R\x05total\x88\x01\x01B\b\n" +
+	"\x05total\x18\x03 \x01(\x04H\x00R\x05total\x88\x01\x01\x122\n" +
+	"\x06listed\x18\x14 \x01(\v2\x1a.google.protobuf.TimestampR\x06listedB\b\n" +
 	"\x06_total\"\x1c\n" +
 	"\x1aListFailingMessagesRequest\"\xb0\x02\n" +
 	"\x1bListFailingMessagesResponse\x12;\n" +
@@ -8044,12 +8296,13 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\bleft_out\x18\n" +
 	" \x01(\rR\aleftOut\x12\x1d\n" +
 	"\n" +
-	"is_stopped\x18\v \x01(\bR\tisStopped\"h\n" +
+	"is_stopped\x18\v \x01(\bR\tisStopped\"\x9a\x01\n" +
 	"\x13DeadLetterSelection\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x0e\n" +
 	"\x02id\x18\x03 \x01(\x04R\x02id\x12\x16\n" +
-	"\x06method\x18\x04 \x01(\tR\x06method\"\x9c\x01\n" +
+	"\x06method\x18\x04 \x01(\tR\x06method\x120\n" +
+	"\x05until\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\x05until\"\x9c\x01\n" +
 	"\x18ResendDeadLettersRequest\x12A\n" +
 	"\tselection\x18\x01 \x01(\v2#.cajun.admin.v1.DeadLetterSelectionR\tselection\x12\x19\n" +
 	"\bin_pages\x18\x02 \x01(\bR\ainPages\x12\"\n" +
@@ -8184,19 +8437,22 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x14ResumeClusterRequest\"6\n" +
 	"\x15ResumeClusterResponse\x12\x1d\n" +
 	"\n" +
-	"was_paused\x18\x01 \x01(\bR\twasPaused\"\x8d\x01\n" +
+	"was_paused\x18\x01 \x01(\bR\twasPaused\"\xe4\x01\n" +
 	"\x12ChangeTimerRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x17\n" +
 	"\x04name\x18\x03 \x01(\tB\x03\x80\x01\x01R\x04name\x123\n" +
-	"\x06change\x18\x04 \x01(\x0e2\x1b.cajun.admin.v1.TimerChangeR\x06change\"+\n" +
+	"\x06change\x18\x04 \x01(\x0e2\x1b.cajun.admin.v1.TimerChangeR\x06change\x12,\n" +
+	"\x03due\x18\x05 \x01(\v2\x1a.google.protobuf.TimestampR\x03due\x12'\n" +
+	"\x0fidempotency_key\x18\x06 \x01(\tR\x0eidempotencyKey\"+\n" +
 	"\x13ChangeTimerResponse\x12\x14\n" +
-	"\x05found\x18\x01 \x01(\bR\x05found\"\x88\x01\n" +
+	"\x05found\x18\x01 \x01(\bR\x05found\"\xb1\x01\n" +
 	"\x14ChangeProcessRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x0e\n" +
 	"\x02id\x18\x03 \x01(\x04R\x02id\x125\n" +
-	"\x06change\x18\x04 \x01(\x0e2\x1d.cajun.admin.v1.ProcessChangeR\x06change\"-\n" +
+	"\x06change\x18\x04 \x01(\x0e2\x1d.cajun.admin.v1.ProcessChangeR\x06change\x12'\n" +
+	"\x0fidempotency_key\x18\x05 \x01(\tR\x0eidempotencyKey\"-\n" +
 	"\x15ChangeProcessResponse\x12\x14\n" +
 	"\x05found\x18\x01 \x01(\bR\x05found\"\x90\x02\n" +
 	"\x10ReadTableRequest\x12\x12\n" +
@@ -8362,7 +8618,7 @@ func file_cajun_admin_v1_admin_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_admin_proto_enumTypes = make([]protoimpl.EnumInfo, 8)
-var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 93)
+var file_cajun_admin_v1_admin_proto_msgTypes = make([]protoimpl.MessageInfo, 95)
 var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(MemberState)(0),                    // 0: cajun.admin.v1.MemberState
 	(EventType)(0),                      // 1: cajun.admin.v1.EventType
@@ -8374,265 +8630,275 @@ var file_cajun_admin_v1_admin_proto_goTypes = []any{
 	(ProcessStep_Type)(0),               // 7: cajun.admin.v1.ProcessStep.Type
 	(*GetClusterRequest)(nil),           // 8: cajun.admin.v1.GetClusterRequest
 	(*GetClusterResponse)(nil),          // 9: cajun.admin.v1.GetClusterResponse
-	(*Member)(nil),                      // 10: cajun.admin.v1.Member
-	(*NodeLoad)(nil),                    // 11: cajun.admin.v1.NodeLoad
-	(*BusyHome)(nil),                    // 12: cajun.admin.v1.BusyHome
-	(*Lane)(nil),                        // 13: cajun.admin.v1.Lane
-	(*UnreachablePeer)(nil),             // 14: cajun.admin.v1.UnreachablePeer
-	(*Kind)(nil),                        // 15: cajun.admin.v1.Kind
-	(*Shard)(nil),                       // 16: cajun.admin.v1.Shard
-	(*ListActorsRequest)(nil),           // 17: cajun.admin.v1.ListActorsRequest
-	(*ListActorsResponse)(nil),          // 18: cajun.admin.v1.ListActorsResponse
-	(*Actor)(nil),                       // 19: cajun.admin.v1.Actor
-	(*ActorWait)(nil),                   // 20: cajun.admin.v1.ActorWait
-	(*ActorError)(nil),                  // 21: cajun.admin.v1.ActorError
-	(*GetActorRequest)(nil),             // 22: cajun.admin.v1.GetActorRequest
-	(*GetActorResponse)(nil),            // 23: cajun.admin.v1.GetActorResponse
-	(*ReadHistoryRequest)(nil),          // 24: cajun.admin.v1.ReadHistoryRequest
-	(*ReadHistoryResponse)(nil),         // 25: cajun.admin.v1.ReadHistoryResponse
-	(*Collection)(nil),                  // 26: cajun.admin.v1.Collection
-	(*ReadRowsRequest)(nil),             // 27: cajun.admin.v1.ReadRowsRequest
-	(*ReadRowsResponse)(nil),            // 28: cajun.admin.v1.ReadRowsResponse
-	(*CollectionRow)(nil),               // 29: cajun.admin.v1.CollectionRow
-	(*Process)(nil),                     // 30: cajun.admin.v1.Process
-	(*RelatedProcess)(nil),              // 31: cajun.admin.v1.RelatedProcess
-	(*ProcessValue)(nil),                // 32: cajun.admin.v1.ProcessValue
-	(*ProcessStep)(nil),                 // 33: cajun.admin.v1.ProcessStep
-	(*StoredMessage)(nil),               // 34: cajun.admin.v1.StoredMessage
-	(*RecentCall)(nil),                  // 35: cajun.admin.v1.RecentCall
-	(*Timer)(nil),                       // 36: cajun.admin.v1.Timer
-	(*ListTimersRequest)(nil),           // 37: cajun.admin.v1.ListTimersRequest
-	(*ListTimersResponse)(nil),          // 38: cajun.admin.v1.ListTimersResponse
-	(*DeadLetter)(nil),                  // 39: cajun.admin.v1.DeadLetter
-	(*ListDeadLettersRequest)(nil),      // 40: cajun.admin.v1.ListDeadLettersRequest
-	(*ListDeadLettersResponse)(nil),     // 41: cajun.admin.v1.ListDeadLettersResponse
-	(*ListFailingMessagesRequest)(nil),  // 42: cajun.admin.v1.ListFailingMessagesRequest
-	(*ListFailingMessagesResponse)(nil), // 43: cajun.admin.v1.ListFailingMessagesResponse
-	(*StalledWork)(nil),                 // 44: cajun.admin.v1.StalledWork
-	(*StoredWork)(nil),                  // 45: cajun.admin.v1.StoredWork
-	(*SlowStep)(nil),                    // 46: cajun.admin.v1.SlowStep
-	(*FailingMessages)(nil),             // 47: cajun.admin.v1.FailingMessages
-	(*DeadLetterSelection)(nil),         // 48: cajun.admin.v1.DeadLetterSelection
-	(*ResendDeadLettersRequest)(nil),    // 49: cajun.admin.v1.ResendDeadLettersRequest
-	(*ResendDeadLettersResponse)(nil),   // 50: cajun.admin.v1.ResendDeadLettersResponse
-	(*DiscardDeadLettersRequest)(nil),   // 51: cajun.admin.v1.DiscardDeadLettersRequest
-	(*DiscardDeadLettersResponse)(nil),  // 52: cajun.admin.v1.DiscardDeadLettersResponse
-	(*PassivateActorRequest)(nil),       // 53: cajun.admin.v1.PassivateActorRequest
-	(*PassivateActorResponse)(nil),      // 54: cajun.admin.v1.PassivateActorResponse
-	(*GetStateSchemasRequest)(nil),      // 55: cajun.admin.v1.GetStateSchemasRequest
-	(*GetStateSchemasResponse)(nil),     // 56: cajun.admin.v1.GetStateSchemasResponse
-	(*Schemas)(nil),                     // 57: cajun.admin.v1.Schemas
-	(*ResetStateSchemasRequest)(nil),    // 58: cajun.admin.v1.ResetStateSchemasRequest
-	(*ResetStateSchemasResponse)(nil),   // 59: cajun.admin.v1.ResetStateSchemasResponse
-	(*DeleteActorRequest)(nil),          // 60: cajun.admin.v1.DeleteActorRequest
-	(*DeleteActorResponse)(nil),         // 61: cajun.admin.v1.DeleteActorResponse
-	(*DrainNodeRequest)(nil),            // 62: cajun.admin.v1.DrainNodeRequest
-	(*DrainNodeResponse)(nil),           // 63: cajun.admin.v1.DrainNodeResponse
-	(*GetStatisticsRequest)(nil),        // 64: cajun.admin.v1.GetStatisticsRequest
-	(*GetStatisticsResponse)(nil),       // 65: cajun.admin.v1.GetStatisticsResponse
-	(*MethodStatistics)(nil),            // 66: cajun.admin.v1.MethodStatistics
-	(*Histogram)(nil),                   // 67: cajun.admin.v1.Histogram
-	(*WatchEventsRequest)(nil),          // 68: cajun.admin.v1.WatchEventsRequest
-	(*WatchEventsResponse)(nil),         // 69: cajun.admin.v1.WatchEventsResponse
-	(*Event)(nil),                       // 70: cajun.admin.v1.Event
-	(*ListIndexesRequest)(nil),          // 71: cajun.admin.v1.ListIndexesRequest
-	(*ListIndexesResponse)(nil),         // 72: cajun.admin.v1.ListIndexesResponse
-	(*KindIndexes)(nil),                 // 73: cajun.admin.v1.KindIndexes
-	(*ActorPass)(nil),                   // 74: cajun.admin.v1.ActorPass
-	(*FailedShard)(nil),                 // 75: cajun.admin.v1.FailedShard
-	(*RefreshActorsRequest)(nil),        // 76: cajun.admin.v1.RefreshActorsRequest
-	(*RefreshActorsResponse)(nil),       // 77: cajun.admin.v1.RefreshActorsResponse
-	(*ResumeClusterRequest)(nil),        // 78: cajun.admin.v1.ResumeClusterRequest
-	(*ResumeClusterResponse)(nil),       // 79: cajun.admin.v1.ResumeClusterResponse
-	(*ChangeTimerRequest)(nil),          // 80: cajun.admin.v1.ChangeTimerRequest
-	(*ChangeTimerResponse)(nil),         // 81: cajun.admin.v1.ChangeTimerResponse
-	(*ChangeProcessRequest)(nil),        // 82: cajun.admin.v1.ChangeProcessRequest
-	(*ChangeProcessResponse)(nil),       // 83: cajun.admin.v1.ChangeProcessResponse
-	(*ReadTableRequest)(nil),            // 84: cajun.admin.v1.ReadTableRequest
-	(*ReadTableResponse)(nil),           // 85: cajun.admin.v1.ReadTableResponse
-	(*TableColumn)(nil),                 // 86: cajun.admin.v1.TableColumn
-	(*TableRow)(nil),                    // 87: cajun.admin.v1.TableRow
-	(*ListMethodsRequest)(nil),          // 88: cajun.admin.v1.ListMethodsRequest
-	(*ListMethodsResponse)(nil),         // 89: cajun.admin.v1.ListMethodsResponse
-	(*MethodDescription)(nil),           // 90: cajun.admin.v1.MethodDescription
-	(*CallActorRequest)(nil),            // 91: cajun.admin.v1.CallActorRequest
-	(*CallActorResponse)(nil),           // 92: cajun.admin.v1.CallActorResponse
-	(*ListApprovalsRequest)(nil),        // 93: cajun.admin.v1.ListApprovalsRequest
-	(*ListApprovalsResponse)(nil),       // 94: cajun.admin.v1.ListApprovalsResponse
-	(*Approval)(nil),                    // 95: cajun.admin.v1.Approval
-	(*DecideApprovalRequest)(nil),       // 96: cajun.admin.v1.DecideApprovalRequest
-	(*DecideApprovalResponse)(nil),      // 97: cajun.admin.v1.DecideApprovalResponse
-	nil,                                 // 98: cajun.admin.v1.GetStateSchemasResponse.PartsEntry
-	nil,                                 // 99: cajun.admin.v1.MethodStatistics.CallsEntry
-	nil,                                 // 100: cajun.admin.v1.KindIndexes.FieldsEntry
-	(*timestamppb.Timestamp)(nil),       // 101: google.protobuf.Timestamp
-	(*durationpb.Duration)(nil),         // 102: google.protobuf.Duration
-	(*Queue)(nil),                       // 103: cajun.admin.v1.Queue
-	(*v1.Entry)(nil),                    // 104: cajun.history.v1.Entry
-	(QueueStatus)(0),                    // 105: cajun.admin.v1.QueueStatus
-	(*v11.Effect)(nil),                  // 106: cajun.effect.v1.Effect
+	(*Permissions)(nil),                 // 10: cajun.admin.v1.Permissions
+	(*Member)(nil),                      // 11: cajun.admin.v1.Member
+	(*NodeLoad)(nil),                    // 12: cajun.admin.v1.NodeLoad
+	(*AwaitedSteps)(nil),                // 13: cajun.admin.v1.AwaitedSteps
+	(*BusyHome)(nil),                    // 14: cajun.admin.v1.BusyHome
+	(*Lane)(nil),                        // 15: cajun.admin.v1.Lane
+	(*UnreachablePeer)(nil),             // 16: cajun.admin.v1.UnreachablePeer
+	(*Kind)(nil),                        // 17: cajun.admin.v1.Kind
+	(*Shard)(nil),                       // 18: cajun.admin.v1.Shard
+	(*ListActorsRequest)(nil),           // 19: cajun.admin.v1.ListActorsRequest
+	(*ListActorsResponse)(nil),          // 20: cajun.admin.v1.ListActorsResponse
+	(*Actor)(nil),                       // 21: cajun.admin.v1.Actor
+	(*ActorWait)(nil),                   // 22: cajun.admin.v1.ActorWait
+	(*ActorError)(nil),                  // 23: cajun.admin.v1.ActorError
+	(*GetActorRequest)(nil),             // 24: cajun.admin.v1.GetActorRequest
+	(*GetActorResponse)(nil),            // 25: cajun.admin.v1.GetActorResponse
+	(*ReadHistoryRequest)(nil),          // 26: cajun.admin.v1.ReadHistoryRequest
+	(*ReadHistoryResponse)(nil),         // 27: cajun.admin.v1.ReadHistoryResponse
+	(*Collection)(nil),                  // 28: cajun.admin.v1.Collection
+	(*ReadRowsRequest)(nil),             // 29: cajun.admin.v1.ReadRowsRequest
+	(*ReadRowsResponse)(nil),            // 30: cajun.admin.v1.ReadRowsResponse
+	(*CollectionRow)(nil),               // 31: cajun.admin.v1.CollectionRow
+	(*Process)(nil),                     // 32: cajun.admin.v1.Process
+	(*RelatedProcess)(nil),              // 33: cajun.admin.v1.RelatedProcess
+	(*ProcessValue)(nil),                // 34: cajun.admin.v1.ProcessValue
+	(*ProcessStep)(nil),                 // 35: cajun.admin.v1.ProcessStep
+	(*StoredMessage)(nil),               // 36: cajun.admin.v1.StoredMessage
+	(*RecentCall)(nil),                  // 37: cajun.admin.v1.RecentCall
+	(*Timer)(nil),                       // 38: cajun.admin.v1.Timer
+	(*ListTimersRequest)(nil),           // 39: cajun.admin.v1.ListTimersRequest
+	(*ListTimersResponse)(nil),          // 40: cajun.admin.v1.ListTimersResponse
+	(*DeadLetter)(nil),                  // 41: cajun.admin.v1.DeadLetter
+	(*ListDeadLettersRequest)(nil),      // 42: cajun.admin.v1.ListDeadLettersRequest
+	(*ListDeadLettersResponse)(nil),     // 43: cajun.admin.v1.ListDeadLettersResponse
+	(*ListFailingMessagesRequest)(nil),  // 44: cajun.admin.v1.ListFailingMessagesRequest
+	(*ListFailingMessagesResponse)(nil), // 45: cajun.admin.v1.ListFailingMessagesResponse
+	(*StalledWork)(nil),                 // 46: cajun.admin.v1.StalledWork
+	(*StoredWork)(nil),                  // 47: cajun.admin.v1.StoredWork
+	(*SlowStep)(nil),                    // 48: cajun.admin.v1.SlowStep
+	(*FailingMessages)(nil),             // 49: cajun.admin.v1.FailingMessages
+	(*DeadLetterSelection)(nil),         // 50: cajun.admin.v1.DeadLetterSelection
+	(*ResendDeadLettersRequest)(nil),    // 51: cajun.admin.v1.ResendDeadLettersRequest
+	(*ResendDeadLettersResponse)(nil),   // 52: cajun.admin.v1.ResendDeadLettersResponse
+	(*DiscardDeadLettersRequest)(nil),   // 53: cajun.admin.v1.DiscardDeadLettersRequest
+	(*DiscardDeadLettersResponse)(nil),  // 54: cajun.admin.v1.DiscardDeadLettersResponse
+	(*PassivateActorRequest)(nil),       // 55: cajun.admin.v1.PassivateActorRequest
+	(*PassivateActorResponse)(nil),      // 56: cajun.admin.v1.PassivateActorResponse
+	(*GetStateSchemasRequest)(nil),      // 57: cajun.admin.v1.GetStateSchemasRequest
+	(*GetStateSchemasResponse)(nil),     // 58: cajun.admin.v1.GetStateSchemasResponse
+	(*Schemas)(nil),                     // 59: cajun.admin.v1.Schemas
+	(*ResetStateSchemasRequest)(nil),    // 60: cajun.admin.v1.ResetStateSchemasRequest
+	(*ResetStateSchemasResponse)(nil),   // 61: cajun.admin.v1.ResetStateSchemasResponse
+	(*DeleteActorRequest)(nil),          // 62: cajun.admin.v1.DeleteActorRequest
+	(*DeleteActorResponse)(nil),         // 63: cajun.admin.v1.DeleteActorResponse
+	(*DrainNodeRequest)(nil),            // 64: cajun.admin.v1.DrainNodeRequest
+	(*DrainNodeResponse)(nil),           // 65: cajun.admin.v1.DrainNodeResponse
+	(*GetStatisticsRequest)(nil),        // 66: cajun.admin.v1.GetStatisticsRequest
+	(*GetStatisticsResponse)(nil),       // 67: cajun.admin.v1.GetStatisticsResponse
+	(*MethodStatistics)(nil),            // 68: cajun.admin.v1.MethodStatistics
+	(*Histogram)(nil),                   // 69: cajun.admin.v1.Histogram
+	(*WatchEventsRequest)(nil),          // 70: cajun.admin.v1.WatchEventsRequest
+	(*WatchEventsResponse)(nil),         // 71: cajun.admin.v1.WatchEventsResponse
+	(*Event)(nil),                       // 72: cajun.admin.v1.Event
+	(*ListIndexesRequest)(nil),          // 73: cajun.admin.v1.ListIndexesRequest
+	(*ListIndexesResponse)(nil),         // 74: cajun.admin.v1.ListIndexesResponse
+	(*KindIndexes)(nil),                 // 75: cajun.admin.v1.KindIndexes
+	(*ActorPass)(nil),                   // 76: cajun.admin.v1.ActorPass
+	(*FailedShard)(nil),                 // 77: cajun.admin.v1.FailedShard
+	(*RefreshActorsRequest)(nil),        // 78: cajun.admin.v1.RefreshActorsRequest
+	(*RefreshActorsResponse)(nil),       // 79: cajun.admin.v1.RefreshActorsResponse
+	(*ResumeClusterRequest)(nil),        // 80: cajun.admin.v1.ResumeClusterRequest
+	(*ResumeClusterResponse)(nil),       // 81: cajun.admin.v1.ResumeClusterResponse
+	(*ChangeTimerRequest)(nil),          // 82: cajun.admin.v1.ChangeTimerRequest
+	(*ChangeTimerResponse)(nil),         // 83: cajun.admin.v1.ChangeTimerResponse
+	(*ChangeProcessRequest)(nil),        // 84: cajun.admin.v1.ChangeProcessRequest
+	(*ChangeProcessResponse)(nil),       // 85: cajun.admin.v1.ChangeProcessResponse
+	(*ReadTableRequest)(nil),            // 86: cajun.admin.v1.ReadTableRequest
+	(*ReadTableResponse)(nil),           // 87: cajun.admin.v1.ReadTableResponse
+	(*TableColumn)(nil),                 // 88: cajun.admin.v1.TableColumn
+	(*TableRow)(nil),                    // 89: cajun.admin.v1.TableRow
+	(*ListMethodsRequest)(nil),          // 90: cajun.admin.v1.ListMethodsRequest
+	(*ListMethodsResponse)(nil),         // 91: cajun.admin.v1.ListMethodsResponse
+	(*MethodDescription)(nil),           // 92: cajun.admin.v1.MethodDescription
+	(*CallActorRequest)(nil),            // 93: cajun.admin.v1.CallActorRequest
+	(*CallActorResponse)(nil),           // 94: cajun.admin.v1.CallActorResponse
+	(*ListApprovalsRequest)(nil),        // 95: cajun.admin.v1.ListApprovalsRequest
+	(*ListApprovalsResponse)(nil),       // 96: cajun.admin.v1.ListApprovalsResponse
+	(*Approval)(nil),                    // 97: cajun.admin.v1.Approval
+	(*DecideApprovalRequest)(nil),       // 98: cajun.admin.v1.DecideApprovalRequest
+	(*DecideApprovalResponse)(nil),      // 99: cajun.admin.v1.DecideApprovalResponse
+	nil,                                 // 100: cajun.admin.v1.GetStateSchemasResponse.PartsEntry
+	nil,                                 // 101: cajun.admin.v1.MethodStatistics.CallsEntry
+	nil,                                 // 102: cajun.admin.v1.KindIndexes.FieldsEntry
+	(*timestamppb.Timestamp)(nil),       // 103: google.protobuf.Timestamp
+	(*durationpb.Duration)(nil),         // 104: google.protobuf.Duration
+	(*Queue)(nil),                       // 105: cajun.admin.v1.Queue
+	(*v1.Entry)(nil),                    // 106: cajun.history.v1.Entry
+	(QueueStatus)(0),                    // 107: cajun.admin.v1.QueueStatus
+	(*v11.Effect)(nil),                  // 108: cajun.effect.v1.Effect
 }
 var file_cajun_admin_v1_admin_proto_depIdxs = []int32{
-	10,  // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
-	15,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
-	16,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
-	0,   // 3: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
-	11,  // 4: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
-	101, // 5: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
-	102, // 6: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
-	14,  // 7: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
-	13,  // 8: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
-	12,  // 9: cajun.admin.v1.NodeLoad.busiest_homes:type_name -> cajun.admin.v1.BusyHome
-	102, // 10: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
-	101, // 11: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
-	19,  // 12: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
-	20,  // 13: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
-	101, // 14: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
-	101, // 15: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
-	21,  // 16: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
-	20,  // 17: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
-	20,  // 18: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
-	101, // 19: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
-	101, // 20: cajun.admin.v1.Actor.remote_since:type_name -> google.protobuf.Timestamp
-	101, // 21: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
-	101, // 22: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
-	19,  // 23: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
-	36,  // 24: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
-	34,  // 25: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
-	34,  // 26: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
-	39,  // 27: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	35,  // 28: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
-	30,  // 29: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
-	26,  // 30: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
-	103, // 31: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
-	104, // 32: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
-	4,   // 33: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
-	86,  // 34: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	29,  // 35: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
-	101, // 36: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
-	5,   // 37: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
-	101, // 38: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
-	101, // 39: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
-	33,  // 40: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
-	105, // 41: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
-	101, // 42: cajun.admin.v1.Process.cancelled:type_name -> google.protobuf.Timestamp
-	31,  // 43: cajun.admin.v1.Process.parent:type_name -> cajun.admin.v1.RelatedProcess
-	101, // 44: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
-	101, // 45: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
-	101, // 46: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
-	6,   // 47: cajun.admin.v1.ProcessStep.status:type_name -> cajun.admin.v1.ProcessStep.Status
-	7,   // 48: cajun.admin.v1.ProcessStep.type:type_name -> cajun.admin.v1.ProcessStep.Type
-	101, // 49: cajun.admin.v1.ProcessStep.next_attempt:type_name -> google.protobuf.Timestamp
-	31,  // 50: cajun.admin.v1.ProcessStep.child:type_name -> cajun.admin.v1.RelatedProcess
-	32,  // 51: cajun.admin.v1.ProcessStep.result:type_name -> cajun.admin.v1.ProcessValue
-	101, // 52: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
-	101, // 53: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
-	101, // 54: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
-	102, // 55: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
-	102, // 56: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
-	101, // 57: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
-	102, // 58: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
-	36,  // 59: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
-	101, // 60: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
-	101, // 61: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
-	39,  // 62: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
-	47,  // 63: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
-	46,  // 64: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
-	45,  // 65: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
-	44,  // 66: cajun.admin.v1.ListFailingMessagesResponse.stalled:type_name -> cajun.admin.v1.StalledWork
-	101, // 67: cajun.admin.v1.StalledWork.since:type_name -> google.protobuf.Timestamp
-	101, // 68: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
-	101, // 69: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
-	101, // 70: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
-	48,  // 71: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	48,  // 72: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
-	98,  // 73: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
-	45,  // 74: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
-	101, // 75: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
-	66,  // 76: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
-	99,  // 77: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
-	67,  // 78: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
-	67,  // 79: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
-	70,  // 80: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
-	101, // 81: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
-	1,   // 82: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
-	73,  // 83: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
-	74,  // 84: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
-	100, // 85: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
-	101, // 86: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
-	101, // 87: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
-	75,  // 88: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
-	2,   // 89: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
-	3,   // 90: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
-	86,  // 91: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
-	87,  // 92: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
-	90,  // 93: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
-	106, // 94: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
-	95,  // 95: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
-	101, // 96: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
-	106, // 97: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
-	101, // 98: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
-	95,  // 99: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
-	57,  // 100: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
-	8,   // 101: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
-	17,  // 102: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
-	84,  // 103: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
-	22,  // 104: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
-	37,  // 105: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
-	40,  // 106: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
-	42,  // 107: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
-	49,  // 108: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
-	51,  // 109: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
-	53,  // 110: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
-	55,  // 111: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
-	58,  // 112: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
-	60,  // 113: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
-	62,  // 114: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
-	71,  // 115: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
-	76,  // 116: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
-	78,  // 117: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
-	64,  // 118: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
-	68,  // 119: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
-	80,  // 120: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
-	82,  // 121: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
-	88,  // 122: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
-	91,  // 123: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
-	93,  // 124: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
-	96,  // 125: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
-	27,  // 126: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
-	24,  // 127: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
-	9,   // 128: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
-	18,  // 129: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
-	85,  // 130: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
-	23,  // 131: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
-	38,  // 132: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
-	41,  // 133: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
-	43,  // 134: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
-	50,  // 135: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
-	52,  // 136: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
-	54,  // 137: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
-	56,  // 138: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
-	59,  // 139: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
-	61,  // 140: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
-	63,  // 141: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
-	72,  // 142: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
-	77,  // 143: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
-	79,  // 144: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
-	65,  // 145: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
-	69,  // 146: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
-	81,  // 147: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
-	83,  // 148: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
-	89,  // 149: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
-	92,  // 150: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
-	94,  // 151: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
-	97,  // 152: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
-	28,  // 153: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
-	25,  // 154: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
-	128, // [128:155] is the sub-list for method output_type
-	101, // [101:128] is the sub-list for method input_type
-	101, // [101:101] is the sub-list for extension type_name
-	101, // [101:101] is the sub-list for extension extendee
-	0,   // [0:101] is the sub-list for field type_name
+	11,  // 0: cajun.admin.v1.GetClusterResponse.members:type_name -> cajun.admin.v1.Member
+	17,  // 1: cajun.admin.v1.GetClusterResponse.kinds:type_name -> cajun.admin.v1.Kind
+	18,  // 2: cajun.admin.v1.GetClusterResponse.shards:type_name -> cajun.admin.v1.Shard
+	10,  // 3: cajun.admin.v1.GetClusterResponse.permissions:type_name -> cajun.admin.v1.Permissions
+	0,   // 4: cajun.admin.v1.Member.state:type_name -> cajun.admin.v1.MemberState
+	12,  // 5: cajun.admin.v1.Member.load:type_name -> cajun.admin.v1.NodeLoad
+	103, // 6: cajun.admin.v1.NodeLoad.started:type_name -> google.protobuf.Timestamp
+	104, // 7: cajun.admin.v1.NodeLoad.lease_left:type_name -> google.protobuf.Duration
+	16,  // 8: cajun.admin.v1.NodeLoad.unreachable:type_name -> cajun.admin.v1.UnreachablePeer
+	15,  // 9: cajun.admin.v1.NodeLoad.lanes:type_name -> cajun.admin.v1.Lane
+	14,  // 10: cajun.admin.v1.NodeLoad.busiest_homes:type_name -> cajun.admin.v1.BusyHome
+	13,  // 11: cajun.admin.v1.NodeLoad.awaited_steps:type_name -> cajun.admin.v1.AwaitedSteps
+	48,  // 12: cajun.admin.v1.AwaitedSteps.longest:type_name -> cajun.admin.v1.SlowStep
+	104, // 13: cajun.admin.v1.AwaitedSteps.longest_time:type_name -> google.protobuf.Duration
+	104, // 14: cajun.admin.v1.Lane.longest_wait:type_name -> google.protobuf.Duration
+	103, // 15: cajun.admin.v1.UnreachablePeer.since:type_name -> google.protobuf.Timestamp
+	21,  // 16: cajun.admin.v1.ListActorsResponse.actors:type_name -> cajun.admin.v1.Actor
+	22,  // 17: cajun.admin.v1.ListActorsResponse.left_out:type_name -> cajun.admin.v1.ActorWait
+	103, // 18: cajun.admin.v1.Actor.waiting_since:type_name -> google.protobuf.Timestamp
+	103, // 19: cajun.admin.v1.Actor.running_since:type_name -> google.protobuf.Timestamp
+	23,  // 20: cajun.admin.v1.Actor.last_error:type_name -> cajun.admin.v1.ActorError
+	22,  // 21: cajun.admin.v1.Actor.waits_for:type_name -> cajun.admin.v1.ActorWait
+	22,  // 22: cajun.admin.v1.Actor.cause:type_name -> cajun.admin.v1.ActorWait
+	103, // 23: cajun.admin.v1.Actor.blocks_since:type_name -> google.protobuf.Timestamp
+	103, // 24: cajun.admin.v1.Actor.remote_since:type_name -> google.protobuf.Timestamp
+	103, // 25: cajun.admin.v1.ActorWait.since:type_name -> google.protobuf.Timestamp
+	103, // 26: cajun.admin.v1.ActorError.time:type_name -> google.protobuf.Timestamp
+	21,  // 27: cajun.admin.v1.GetActorResponse.actor:type_name -> cajun.admin.v1.Actor
+	38,  // 28: cajun.admin.v1.GetActorResponse.timers:type_name -> cajun.admin.v1.Timer
+	36,  // 29: cajun.admin.v1.GetActorResponse.received:type_name -> cajun.admin.v1.StoredMessage
+	36,  // 30: cajun.admin.v1.GetActorResponse.sent:type_name -> cajun.admin.v1.StoredMessage
+	41,  // 31: cajun.admin.v1.GetActorResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	37,  // 32: cajun.admin.v1.GetActorResponse.recent_calls:type_name -> cajun.admin.v1.RecentCall
+	32,  // 33: cajun.admin.v1.GetActorResponse.processes:type_name -> cajun.admin.v1.Process
+	28,  // 34: cajun.admin.v1.GetActorResponse.collections:type_name -> cajun.admin.v1.Collection
+	105, // 35: cajun.admin.v1.GetActorResponse.queues:type_name -> cajun.admin.v1.Queue
+	106, // 36: cajun.admin.v1.ReadHistoryResponse.entries:type_name -> cajun.history.v1.Entry
+	4,   // 37: cajun.admin.v1.ReadRowsRequest.format:type_name -> cajun.admin.v1.ReadRowsRequest.Format
+	88,  // 38: cajun.admin.v1.ReadRowsResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	31,  // 39: cajun.admin.v1.ReadRowsResponse.rows:type_name -> cajun.admin.v1.CollectionRow
+	103, // 40: cajun.admin.v1.Process.started:type_name -> google.protobuf.Timestamp
+	5,   // 41: cajun.admin.v1.Process.status:type_name -> cajun.admin.v1.Process.Status
+	103, // 42: cajun.admin.v1.Process.ended:type_name -> google.protobuf.Timestamp
+	103, // 43: cajun.admin.v1.Process.next_run:type_name -> google.protobuf.Timestamp
+	35,  // 44: cajun.admin.v1.Process.steps:type_name -> cajun.admin.v1.ProcessStep
+	107, // 45: cajun.admin.v1.Process.held_by:type_name -> cajun.admin.v1.QueueStatus
+	103, // 46: cajun.admin.v1.Process.cancelled:type_name -> google.protobuf.Timestamp
+	33,  // 47: cajun.admin.v1.Process.parent:type_name -> cajun.admin.v1.RelatedProcess
+	103, // 48: cajun.admin.v1.ProcessStep.began:type_name -> google.protobuf.Timestamp
+	103, // 49: cajun.admin.v1.ProcessStep.ended:type_name -> google.protobuf.Timestamp
+	103, // 50: cajun.admin.v1.ProcessStep.due:type_name -> google.protobuf.Timestamp
+	6,   // 51: cajun.admin.v1.ProcessStep.status:type_name -> cajun.admin.v1.ProcessStep.Status
+	7,   // 52: cajun.admin.v1.ProcessStep.type:type_name -> cajun.admin.v1.ProcessStep.Type
+	103, // 53: cajun.admin.v1.ProcessStep.next_attempt:type_name -> google.protobuf.Timestamp
+	33,  // 54: cajun.admin.v1.ProcessStep.child:type_name -> cajun.admin.v1.RelatedProcess
+	34,  // 55: cajun.admin.v1.ProcessStep.result:type_name -> cajun.admin.v1.ProcessValue
+	103, // 56: cajun.admin.v1.StoredMessage.next_attempt:type_name -> google.protobuf.Timestamp
+	103, // 57: cajun.admin.v1.StoredMessage.added:type_name -> google.protobuf.Timestamp
+	103, // 58: cajun.admin.v1.RecentCall.began:type_name -> google.protobuf.Timestamp
+	104, // 59: cajun.admin.v1.RecentCall.waited:type_name -> google.protobuf.Duration
+	104, // 60: cajun.admin.v1.RecentCall.took:type_name -> google.protobuf.Duration
+	103, // 61: cajun.admin.v1.Timer.due:type_name -> google.protobuf.Timestamp
+	104, // 62: cajun.admin.v1.Timer.interval:type_name -> google.protobuf.Duration
+	38,  // 63: cajun.admin.v1.ListTimersResponse.timers:type_name -> cajun.admin.v1.Timer
+	103, // 64: cajun.admin.v1.DeadLetter.since:type_name -> google.protobuf.Timestamp
+	103, // 65: cajun.admin.v1.DeadLetter.next_attempt:type_name -> google.protobuf.Timestamp
+	34,  // 66: cajun.admin.v1.DeadLetter.request:type_name -> cajun.admin.v1.ProcessValue
+	41,  // 67: cajun.admin.v1.ListDeadLettersResponse.dead_letters:type_name -> cajun.admin.v1.DeadLetter
+	103, // 68: cajun.admin.v1.ListDeadLettersResponse.listed:type_name -> google.protobuf.Timestamp
+	49,  // 69: cajun.admin.v1.ListFailingMessagesResponse.messages:type_name -> cajun.admin.v1.FailingMessages
+	48,  // 70: cajun.admin.v1.ListFailingMessagesResponse.slow_steps:type_name -> cajun.admin.v1.SlowStep
+	47,  // 71: cajun.admin.v1.ListFailingMessagesResponse.unserved:type_name -> cajun.admin.v1.StoredWork
+	46,  // 72: cajun.admin.v1.ListFailingMessagesResponse.stalled:type_name -> cajun.admin.v1.StalledWork
+	103, // 73: cajun.admin.v1.StalledWork.since:type_name -> google.protobuf.Timestamp
+	103, // 74: cajun.admin.v1.SlowStep.since:type_name -> google.protobuf.Timestamp
+	103, // 75: cajun.admin.v1.FailingMessages.since:type_name -> google.protobuf.Timestamp
+	103, // 76: cajun.admin.v1.FailingMessages.next_attempt:type_name -> google.protobuf.Timestamp
+	103, // 77: cajun.admin.v1.DeadLetterSelection.until:type_name -> google.protobuf.Timestamp
+	50,  // 78: cajun.admin.v1.ResendDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	50,  // 79: cajun.admin.v1.DiscardDeadLettersRequest.selection:type_name -> cajun.admin.v1.DeadLetterSelection
+	100, // 80: cajun.admin.v1.GetStateSchemasResponse.parts:type_name -> cajun.admin.v1.GetStateSchemasResponse.PartsEntry
+	47,  // 81: cajun.admin.v1.GetStateSchemasResponse.stored_work:type_name -> cajun.admin.v1.StoredWork
+	103, // 82: cajun.admin.v1.GetStatisticsResponse.time:type_name -> google.protobuf.Timestamp
+	68,  // 83: cajun.admin.v1.GetStatisticsResponse.methods:type_name -> cajun.admin.v1.MethodStatistics
+	101, // 84: cajun.admin.v1.MethodStatistics.calls:type_name -> cajun.admin.v1.MethodStatistics.CallsEntry
+	69,  // 85: cajun.admin.v1.MethodStatistics.waited:type_name -> cajun.admin.v1.Histogram
+	69,  // 86: cajun.admin.v1.MethodStatistics.took:type_name -> cajun.admin.v1.Histogram
+	72,  // 87: cajun.admin.v1.WatchEventsResponse.event:type_name -> cajun.admin.v1.Event
+	103, // 88: cajun.admin.v1.Event.time:type_name -> google.protobuf.Timestamp
+	1,   // 89: cajun.admin.v1.Event.type:type_name -> cajun.admin.v1.EventType
+	75,  // 90: cajun.admin.v1.ListIndexesResponse.kinds:type_name -> cajun.admin.v1.KindIndexes
+	76,  // 91: cajun.admin.v1.KindIndexes.pass:type_name -> cajun.admin.v1.ActorPass
+	102, // 92: cajun.admin.v1.KindIndexes.fields:type_name -> cajun.admin.v1.KindIndexes.FieldsEntry
+	103, // 93: cajun.admin.v1.ActorPass.began:type_name -> google.protobuf.Timestamp
+	103, // 94: cajun.admin.v1.ActorPass.ended:type_name -> google.protobuf.Timestamp
+	77,  // 95: cajun.admin.v1.ActorPass.failed:type_name -> cajun.admin.v1.FailedShard
+	2,   // 96: cajun.admin.v1.ChangeTimerRequest.change:type_name -> cajun.admin.v1.TimerChange
+	103, // 97: cajun.admin.v1.ChangeTimerRequest.due:type_name -> google.protobuf.Timestamp
+	3,   // 98: cajun.admin.v1.ChangeProcessRequest.change:type_name -> cajun.admin.v1.ProcessChange
+	88,  // 99: cajun.admin.v1.ReadTableResponse.columns:type_name -> cajun.admin.v1.TableColumn
+	89,  // 100: cajun.admin.v1.ReadTableResponse.rows:type_name -> cajun.admin.v1.TableRow
+	92,  // 101: cajun.admin.v1.ListMethodsResponse.methods:type_name -> cajun.admin.v1.MethodDescription
+	108, // 102: cajun.admin.v1.CallActorResponse.effect:type_name -> cajun.effect.v1.Effect
+	97,  // 103: cajun.admin.v1.ListApprovalsResponse.approvals:type_name -> cajun.admin.v1.Approval
+	103, // 104: cajun.admin.v1.Approval.asked:type_name -> google.protobuf.Timestamp
+	108, // 105: cajun.admin.v1.Approval.effect:type_name -> cajun.effect.v1.Effect
+	103, // 106: cajun.admin.v1.Approval.decided:type_name -> google.protobuf.Timestamp
+	97,  // 107: cajun.admin.v1.DecideApprovalResponse.approval:type_name -> cajun.admin.v1.Approval
+	59,  // 108: cajun.admin.v1.GetStateSchemasResponse.PartsEntry.value:type_name -> cajun.admin.v1.Schemas
+	8,   // 109: cajun.admin.v1.AdminService.GetCluster:input_type -> cajun.admin.v1.GetClusterRequest
+	19,  // 110: cajun.admin.v1.AdminService.ListActors:input_type -> cajun.admin.v1.ListActorsRequest
+	86,  // 111: cajun.admin.v1.AdminService.ReadTable:input_type -> cajun.admin.v1.ReadTableRequest
+	24,  // 112: cajun.admin.v1.AdminService.GetActor:input_type -> cajun.admin.v1.GetActorRequest
+	39,  // 113: cajun.admin.v1.AdminService.ListTimers:input_type -> cajun.admin.v1.ListTimersRequest
+	42,  // 114: cajun.admin.v1.AdminService.ListDeadLetters:input_type -> cajun.admin.v1.ListDeadLettersRequest
+	44,  // 115: cajun.admin.v1.AdminService.ListFailingMessages:input_type -> cajun.admin.v1.ListFailingMessagesRequest
+	51,  // 116: cajun.admin.v1.AdminService.ResendDeadLetters:input_type -> cajun.admin.v1.ResendDeadLettersRequest
+	53,  // 117: cajun.admin.v1.AdminService.DiscardDeadLetters:input_type -> cajun.admin.v1.DiscardDeadLettersRequest
+	55,  // 118: cajun.admin.v1.AdminService.PassivateActor:input_type -> cajun.admin.v1.PassivateActorRequest
+	57,  // 119: cajun.admin.v1.AdminService.GetStateSchemas:input_type -> cajun.admin.v1.GetStateSchemasRequest
+	60,  // 120: cajun.admin.v1.AdminService.ResetStateSchemas:input_type -> cajun.admin.v1.ResetStateSchemasRequest
+	62,  // 121: cajun.admin.v1.AdminService.DeleteActor:input_type -> cajun.admin.v1.DeleteActorRequest
+	64,  // 122: cajun.admin.v1.AdminService.DrainNode:input_type -> cajun.admin.v1.DrainNodeRequest
+	73,  // 123: cajun.admin.v1.AdminService.ListIndexes:input_type -> cajun.admin.v1.ListIndexesRequest
+	78,  // 124: cajun.admin.v1.AdminService.RefreshActors:input_type -> cajun.admin.v1.RefreshActorsRequest
+	80,  // 125: cajun.admin.v1.AdminService.ResumeCluster:input_type -> cajun.admin.v1.ResumeClusterRequest
+	66,  // 126: cajun.admin.v1.AdminService.GetStatistics:input_type -> cajun.admin.v1.GetStatisticsRequest
+	70,  // 127: cajun.admin.v1.AdminService.WatchEvents:input_type -> cajun.admin.v1.WatchEventsRequest
+	82,  // 128: cajun.admin.v1.AdminService.ChangeTimer:input_type -> cajun.admin.v1.ChangeTimerRequest
+	84,  // 129: cajun.admin.v1.AdminService.ChangeProcess:input_type -> cajun.admin.v1.ChangeProcessRequest
+	90,  // 130: cajun.admin.v1.AdminService.ListMethods:input_type -> cajun.admin.v1.ListMethodsRequest
+	93,  // 131: cajun.admin.v1.AdminService.CallActor:input_type -> cajun.admin.v1.CallActorRequest
+	95,  // 132: cajun.admin.v1.AdminService.ListApprovals:input_type -> cajun.admin.v1.ListApprovalsRequest
+	98,  // 133: cajun.admin.v1.AdminService.DecideApproval:input_type -> cajun.admin.v1.DecideApprovalRequest
+	29,  // 134: cajun.admin.v1.CollectionService.ReadRows:input_type -> cajun.admin.v1.ReadRowsRequest
+	26,  // 135: cajun.admin.v1.CollectionService.ReadHistory:input_type -> cajun.admin.v1.ReadHistoryRequest
+	9,   // 136: cajun.admin.v1.AdminService.GetCluster:output_type -> cajun.admin.v1.GetClusterResponse
+	20,  // 137: cajun.admin.v1.AdminService.ListActors:output_type -> cajun.admin.v1.ListActorsResponse
+	87,  // 138: cajun.admin.v1.AdminService.ReadTable:output_type -> cajun.admin.v1.ReadTableResponse
+	25,  // 139: cajun.admin.v1.AdminService.GetActor:output_type -> cajun.admin.v1.GetActorResponse
+	40,  // 140: cajun.admin.v1.AdminService.ListTimers:output_type -> cajun.admin.v1.ListTimersResponse
+	43,  // 141: cajun.admin.v1.AdminService.ListDeadLetters:output_type -> cajun.admin.v1.ListDeadLettersResponse
+	45,  // 142: cajun.admin.v1.AdminService.ListFailingMessages:output_type -> cajun.admin.v1.ListFailingMessagesResponse
+	52,  // 143: cajun.admin.v1.AdminService.ResendDeadLetters:output_type -> cajun.admin.v1.ResendDeadLettersResponse
+	54,  // 144: cajun.admin.v1.AdminService.DiscardDeadLetters:output_type -> cajun.admin.v1.DiscardDeadLettersResponse
+	56,  // 145: cajun.admin.v1.AdminService.PassivateActor:output_type -> cajun.admin.v1.PassivateActorResponse
+	58,  // 146: cajun.admin.v1.AdminService.GetStateSchemas:output_type -> cajun.admin.v1.GetStateSchemasResponse
+	61,  // 147: cajun.admin.v1.AdminService.ResetStateSchemas:output_type -> cajun.admin.v1.ResetStateSchemasResponse
+	63,  // 148: cajun.admin.v1.AdminService.DeleteActor:output_type -> cajun.admin.v1.DeleteActorResponse
+	65,  // 149: cajun.admin.v1.AdminService.DrainNode:output_type -> cajun.admin.v1.DrainNodeResponse
+	74,  // 150: cajun.admin.v1.AdminService.ListIndexes:output_type -> cajun.admin.v1.ListIndexesResponse
+	79,  // 151: cajun.admin.v1.AdminService.RefreshActors:output_type -> cajun.admin.v1.RefreshActorsResponse
+	81,  // 152: cajun.admin.v1.AdminService.ResumeCluster:output_type -> cajun.admin.v1.ResumeClusterResponse
+	67,  // 153: cajun.admin.v1.AdminService.GetStatistics:output_type -> cajun.admin.v1.GetStatisticsResponse
+	71,  // 154: cajun.admin.v1.AdminService.WatchEvents:output_type -> cajun.admin.v1.WatchEventsResponse
+	83,  // 155: cajun.admin.v1.AdminService.ChangeTimer:output_type -> cajun.admin.v1.ChangeTimerResponse
+	85,  // 156: cajun.admin.v1.AdminService.ChangeProcess:output_type -> cajun.admin.v1.ChangeProcessResponse
+	91,  // 157: cajun.admin.v1.AdminService.ListMethods:output_type -> cajun.admin.v1.ListMethodsResponse
+	94,  // 158: cajun.admin.v1.AdminService.CallActor:output_type -> cajun.admin.v1.CallActorResponse
+	96,  // 159: cajun.admin.v1.AdminService.ListApprovals:output_type -> cajun.admin.v1.ListApprovalsResponse
+	99,  // 160: cajun.admin.v1.AdminService.DecideApproval:output_type -> cajun.admin.v1.DecideApprovalResponse
+	30,  // 161: cajun.admin.v1.CollectionService.ReadRows:output_type -> cajun.admin.v1.ReadRowsResponse
+	27,  // 162: cajun.admin.v1.CollectionService.ReadHistory:output_type -> cajun.admin.v1.ReadHistoryResponse
+	136, // [136:163] is the sub-list for method output_type
+	109, // [109:136] is the sub-list for method input_type
+	109, // [109:109] is the sub-list for extension type_name
+	109, // [109:109] is the sub-list for extension extendee
+	0,   // [0:109] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_admin_proto_init() }
@@ -8641,18 +8907,19 @@ func file_cajun_admin_v1_admin_proto_init() {
 		return
 	}
 	file_cajun_admin_v1_queue_proto_init()
-	file_cajun_admin_v1_admin_proto_msgTypes[22].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[25].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[33].OneofWrappers = []any{}
-	file_cajun_admin_v1_admin_proto_msgTypes[53].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[10].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[24].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[27].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[35].OneofWrappers = []any{}
 	file_cajun_admin_v1_admin_proto_msgTypes[55].OneofWrappers = []any{}
+	file_cajun_admin_v1_admin_proto_msgTypes[57].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_admin_proto_rawDesc), len(file_cajun_admin_v1_admin_proto_rawDesc)),
 			NumEnums:      8,
-			NumMessages:   93,
+			NumMessages:   95,
 			NumExtensions: 0,
 			NumServices:   2,
 		},

@@ -175,8 +175,10 @@ type Queue struct {
 	// The latest error of that element, or else why the queue is blocked.
 	Error string `protobuf:"bytes,13,opt,name=error,proto3" json:"error,omitempty"`
 	// No run begins for so long, because of the rate or of a failure.
-	NextRunIn     *durationpb.Duration `protobuf:"bytes,14,opt,name=next_run_in,json=nextRunIn,proto3" json:"next_run_in,omitempty"`
-	Rules         *QueueRules          `protobuf:"bytes,15,opt,name=rules,proto3" json:"rules,omitempty"`
+	NextRunIn *durationpb.Duration `protobuf:"bytes,14,opt,name=next_run_in,json=nextRunIn,proto3" json:"next_run_in,omitempty"`
+	Rules     *QueueRules          `protobuf:"bytes,15,opt,name=rules,proto3" json:"rules,omitempty"`
+	// What a clear would delete. Missing in the reply to a change, and if the actor's node runs v0.6.0.
+	Waiting       *WaitingElements `protobuf:"bytes,16,opt,name=waiting,proto3" json:"waiting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -316,6 +318,92 @@ func (x *Queue) GetRules() *QueueRules {
 	return nil
 }
 
+func (x *Queue) GetWaiting() *WaitingElements {
+	if x != nil {
+		return x.Waiting
+	}
+	return nil
+}
+
+// WaitingElements names the elements that waited in a queue at one moment. Clients read the count, and pass the whole message on.
+type WaitingElements struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	Count uint64                 `protobuf:"varint,1,opt,name=count,proto3" json:"count,omitempty"`
+	// The name under which the queue is stored, and the moment in nanoseconds of the cluster's time.
+	StoredName string `protobuf:"bytes,2,opt,name=stored_name,json=storedName,proto3" json:"stored_name,omitempty"`
+	AtNanos    int64  `protobuf:"varint,3,opt,name=at_nanos,json=atNanos,proto3" json:"at_nanos,omitempty"`
+	// The number of the last element in the front of the queue, and the position of the last one in its backlog.
+	LastNumber    uint64 `protobuf:"varint,4,opt,name=last_number,json=lastNumber,proto3" json:"last_number,omitempty"`
+	LastPosition  uint64 `protobuf:"varint,5,opt,name=last_position,json=lastPosition,proto3" json:"last_position,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *WaitingElements) Reset() {
+	*x = WaitingElements{}
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *WaitingElements) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*WaitingElements) ProtoMessage() {}
+
+func (x *WaitingElements) ProtoReflect() protoreflect.Message {
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use WaitingElements.ProtoReflect.Descriptor instead.
+func (*WaitingElements) Descriptor() ([]byte, []int) {
+	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *WaitingElements) GetCount() uint64 {
+	if x != nil {
+		return x.Count
+	}
+	return 0
+}
+
+func (x *WaitingElements) GetStoredName() string {
+	if x != nil {
+		return x.StoredName
+	}
+	return ""
+}
+
+func (x *WaitingElements) GetAtNanos() int64 {
+	if x != nil {
+		return x.AtNanos
+	}
+	return 0
+}
+
+func (x *WaitingElements) GetLastNumber() uint64 {
+	if x != nil {
+		return x.LastNumber
+	}
+	return 0
+}
+
+func (x *WaitingElements) GetLastPosition() uint64 {
+	if x != nil {
+		return x.LastPosition
+	}
+	return 0
+}
+
 // QueueRules is the option queue of a method.
 type QueueRules struct {
 	state       protoimpl.MessageState `protogen:"open.v1"`
@@ -332,7 +420,7 @@ type QueueRules struct {
 
 func (x *QueueRules) Reset() {
 	*x = QueueRules{}
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[1]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -344,7 +432,7 @@ func (x *QueueRules) String() string {
 func (*QueueRules) ProtoMessage() {}
 
 func (x *QueueRules) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[1]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -357,7 +445,7 @@ func (x *QueueRules) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueueRules.ProtoReflect.Descriptor instead.
 func (*QueueRules) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{1}
+	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *QueueRules) GetIsProcess() bool {
@@ -416,7 +504,7 @@ type ListQueuesRequest struct {
 
 func (x *ListQueuesRequest) Reset() {
 	*x = ListQueuesRequest{}
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -428,7 +516,7 @@ func (x *ListQueuesRequest) String() string {
 func (*ListQueuesRequest) ProtoMessage() {}
 
 func (x *ListQueuesRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[2]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -441,7 +529,7 @@ func (x *ListQueuesRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListQueuesRequest.ProtoReflect.Descriptor instead.
 func (*ListQueuesRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{2}
+	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *ListQueuesRequest) GetKind() string {
@@ -479,7 +567,7 @@ type ListQueuesResponse struct {
 
 func (x *ListQueuesResponse) Reset() {
 	*x = ListQueuesResponse{}
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -491,7 +579,7 @@ func (x *ListQueuesResponse) String() string {
 func (*ListQueuesResponse) ProtoMessage() {}
 
 func (x *ListQueuesResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[3]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -504,7 +592,7 @@ func (x *ListQueuesResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ListQueuesResponse.ProtoReflect.Descriptor instead.
 func (*ListQueuesResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{3}
+	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *ListQueuesResponse) GetQueues() []*Queue {
@@ -546,7 +634,7 @@ type QueueTotal struct {
 
 func (x *QueueTotal) Reset() {
 	*x = QueueTotal{}
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -558,7 +646,7 @@ func (x *QueueTotal) String() string {
 func (*QueueTotal) ProtoMessage() {}
 
 func (x *QueueTotal) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[4]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -571,7 +659,7 @@ func (x *QueueTotal) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QueueTotal.ProtoReflect.Descriptor instead.
 func (*QueueTotal) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{4}
+	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *QueueTotal) GetKind() string {
@@ -639,14 +727,18 @@ type ChangeQueueRequest struct {
 	// A retry or a skip changes nothing unless this is the failing_element of the queue. 0 means whichever fails first.
 	Element uint64 `protobuf:"varint,5,opt,name=element,proto3" json:"element,omitempty"`
 	// Allows an actor that has never stored anything. Otherwise it is NOT_FOUND, because its key is probably mistyped.
-	AllowNew      bool `protobuf:"varint,6,opt,name=allow_new,json=allowNew,proto3" json:"allow_new,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	AllowNew bool `protobuf:"varint,6,opt,name=allow_new,json=allowNew,proto3" json:"allow_new,omitempty"`
+	// Limits a clear to these elements, from Queue.waiting. It fails with UNIMPLEMENTED if the actor's node is too old for that.
+	Shown *WaitingElements `protobuf:"bytes,7,opt,name=shown,proto3" json:"shown,omitempty"`
+	// A repeat of the request with the same key has no further effect, and gets the first reply. The actor remembers it for 24 hours.
+	IdempotencyKey string `protobuf:"bytes,8,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *ChangeQueueRequest) Reset() {
 	*x = ChangeQueueRequest{}
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -658,7 +750,7 @@ func (x *ChangeQueueRequest) String() string {
 func (*ChangeQueueRequest) ProtoMessage() {}
 
 func (x *ChangeQueueRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[5]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -671,7 +763,7 @@ func (x *ChangeQueueRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeQueueRequest.ProtoReflect.Descriptor instead.
 func (*ChangeQueueRequest) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{5}
+	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *ChangeQueueRequest) GetKind() string {
@@ -716,19 +808,35 @@ func (x *ChangeQueueRequest) GetAllowNew() bool {
 	return false
 }
 
+func (x *ChangeQueueRequest) GetShown() *WaitingElements {
+	if x != nil {
+		return x.Shown
+	}
+	return nil
+}
+
+func (x *ChangeQueueRequest) GetIdempotencyKey() string {
+	if x != nil {
+		return x.IdempotencyKey
+	}
+	return ""
+}
+
 type ChangeQueueResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// False if there was nothing to change.
 	Changed bool `protobuf:"varint,1,opt,name=changed,proto3" json:"changed,omitempty"`
 	// The queue after the change. It is missing if the actor did not answer that in time.
-	Queue         *Queue `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
+	Queue *Queue `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
+	// The number of the elements that a clear has deleted. It is 0 if the actor's node runs v0.6.0, which does not count them.
+	Deleted       uint64 `protobuf:"varint,3,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
 
 func (x *ChangeQueueResponse) Reset() {
 	*x = ChangeQueueResponse{}
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -740,7 +848,7 @@ func (x *ChangeQueueResponse) String() string {
 func (*ChangeQueueResponse) ProtoMessage() {}
 
 func (x *ChangeQueueResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_cajun_admin_v1_queue_proto_msgTypes[6]
+	mi := &file_cajun_admin_v1_queue_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -753,7 +861,7 @@ func (x *ChangeQueueResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ChangeQueueResponse.ProtoReflect.Descriptor instead.
 func (*ChangeQueueResponse) Descriptor() ([]byte, []int) {
-	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{6}
+	return file_cajun_admin_v1_queue_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *ChangeQueueResponse) GetChanged() bool {
@@ -770,11 +878,18 @@ func (x *ChangeQueueResponse) GetQueue() *Queue {
 	return nil
 }
 
+func (x *ChangeQueueResponse) GetDeleted() uint64 {
+	if x != nil {
+		return x.Deleted
+	}
+	return 0
+}
+
 var File_cajun_admin_v1_queue_proto protoreflect.FileDescriptor
 
 const file_cajun_admin_v1_queue_proto_rawDesc = "" +
 	"\n" +
-	"\x1acajun/admin/v1/queue.proto\x12\x0ecajun.admin.v1\x1a\x1egoogle/protobuf/duration.proto\"\xff\x03\n" +
+	"\x1acajun/admin/v1/queue.proto\x12\x0ecajun.admin.v1\x1a\x1egoogle/protobuf/duration.proto\"\xba\x04\n" +
 	"\x05Queue\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
@@ -791,7 +906,16 @@ const file_cajun_admin_v1_queue_proto_rawDesc = "" +
 	"\battempts\x18\f \x01(\rR\battempts\x12\x19\n" +
 	"\x05error\x18\r \x01(\tB\x03\x80\x01\x01R\x05error\x129\n" +
 	"\vnext_run_in\x18\x0e \x01(\v2\x19.google.protobuf.DurationR\tnextRunIn\x120\n" +
-	"\x05rules\x18\x0f \x01(\v2\x1a.cajun.admin.v1.QueueRulesR\x05rules\"\xdb\x01\n" +
+	"\x05rules\x18\x0f \x01(\v2\x1a.cajun.admin.v1.QueueRulesR\x05rules\x129\n" +
+	"\awaiting\x18\x10 \x01(\v2\x1f.cajun.admin.v1.WaitingElementsR\awaiting\"\xa9\x01\n" +
+	"\x0fWaitingElements\x12\x14\n" +
+	"\x05count\x18\x01 \x01(\x04R\x05count\x12\x1f\n" +
+	"\vstored_name\x18\x02 \x01(\tR\n" +
+	"storedName\x12\x19\n" +
+	"\bat_nanos\x18\x03 \x01(\x03R\aatNanos\x12\x1f\n" +
+	"\vlast_number\x18\x04 \x01(\x04R\n" +
+	"lastNumber\x12#\n" +
+	"\rlast_position\x18\x05 \x01(\x04R\flastPosition\"\xdb\x01\n" +
 	"\n" +
 	"QueueRules\x12\x1d\n" +
 	"\n" +
@@ -820,17 +944,20 @@ const file_cajun_admin_v1_queue_proto_rawDesc = "" +
 	"\x06length\x18\x05 \x01(\x04R\x06length\x12\x18\n" +
 	"\astarted\x18\x06 \x01(\x04R\astarted\x12&\n" +
 	"\x0fruns_per_second\x18\a \x01(\x01R\rrunsPerSecond\x12+\n" +
-	"\x03age\x18\b \x01(\v2\x19.google.protobuf.DurationR\x03age\"\xc3\x01\n" +
+	"\x03age\x18\b \x01(\v2\x19.google.protobuf.DurationR\x03age\"\xa3\x02\n" +
 	"\x12ChangeQueueRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
 	"\x03key\x18\x02 \x01(\tB\x03\x80\x01\x01R\x03key\x12\x16\n" +
 	"\x06method\x18\x03 \x01(\tR\x06method\x123\n" +
 	"\x06change\x18\x04 \x01(\x0e2\x1b.cajun.admin.v1.QueueChangeR\x06change\x12\x18\n" +
 	"\aelement\x18\x05 \x01(\x04R\aelement\x12\x1b\n" +
-	"\tallow_new\x18\x06 \x01(\bR\ballowNew\"\\\n" +
+	"\tallow_new\x18\x06 \x01(\bR\ballowNew\x125\n" +
+	"\x05shown\x18\a \x01(\v2\x1f.cajun.admin.v1.WaitingElementsR\x05shown\x12'\n" +
+	"\x0fidempotency_key\x18\b \x01(\tR\x0eidempotencyKey\"v\n" +
 	"\x13ChangeQueueResponse\x12\x18\n" +
 	"\achanged\x18\x01 \x01(\bR\achanged\x12+\n" +
-	"\x05queue\x18\x02 \x01(\v2\x15.cajun.admin.v1.QueueR\x05queue*\xc6\x01\n" +
+	"\x05queue\x18\x02 \x01(\v2\x15.cajun.admin.v1.QueueR\x05queue\x12\x18\n" +
+	"\adeleted\x18\x03 \x01(\x04R\adeleted*\xc6\x01\n" +
 	"\vQueueStatus\x12\x1c\n" +
 	"\x18QUEUE_STATUS_UNSPECIFIED\x10\x00\x12\x18\n" +
 	"\x14QUEUE_STATUS_BLOCKED\x10\x01\x12\x17\n" +
@@ -864,40 +991,43 @@ func file_cajun_admin_v1_queue_proto_rawDescGZIP() []byte {
 }
 
 var file_cajun_admin_v1_queue_proto_enumTypes = make([]protoimpl.EnumInfo, 2)
-var file_cajun_admin_v1_queue_proto_msgTypes = make([]protoimpl.MessageInfo, 7)
+var file_cajun_admin_v1_queue_proto_msgTypes = make([]protoimpl.MessageInfo, 8)
 var file_cajun_admin_v1_queue_proto_goTypes = []any{
 	(QueueStatus)(0),            // 0: cajun.admin.v1.QueueStatus
 	(QueueChange)(0),            // 1: cajun.admin.v1.QueueChange
 	(*Queue)(nil),               // 2: cajun.admin.v1.Queue
-	(*QueueRules)(nil),          // 3: cajun.admin.v1.QueueRules
-	(*ListQueuesRequest)(nil),   // 4: cajun.admin.v1.ListQueuesRequest
-	(*ListQueuesResponse)(nil),  // 5: cajun.admin.v1.ListQueuesResponse
-	(*QueueTotal)(nil),          // 6: cajun.admin.v1.QueueTotal
-	(*ChangeQueueRequest)(nil),  // 7: cajun.admin.v1.ChangeQueueRequest
-	(*ChangeQueueResponse)(nil), // 8: cajun.admin.v1.ChangeQueueResponse
-	(*durationpb.Duration)(nil), // 9: google.protobuf.Duration
+	(*WaitingElements)(nil),     // 3: cajun.admin.v1.WaitingElements
+	(*QueueRules)(nil),          // 4: cajun.admin.v1.QueueRules
+	(*ListQueuesRequest)(nil),   // 5: cajun.admin.v1.ListQueuesRequest
+	(*ListQueuesResponse)(nil),  // 6: cajun.admin.v1.ListQueuesResponse
+	(*QueueTotal)(nil),          // 7: cajun.admin.v1.QueueTotal
+	(*ChangeQueueRequest)(nil),  // 8: cajun.admin.v1.ChangeQueueRequest
+	(*ChangeQueueResponse)(nil), // 9: cajun.admin.v1.ChangeQueueResponse
+	(*durationpb.Duration)(nil), // 10: google.protobuf.Duration
 }
 var file_cajun_admin_v1_queue_proto_depIdxs = []int32{
 	0,  // 0: cajun.admin.v1.Queue.status:type_name -> cajun.admin.v1.QueueStatus
-	9,  // 1: cajun.admin.v1.Queue.age:type_name -> google.protobuf.Duration
-	9,  // 2: cajun.admin.v1.Queue.next_run_in:type_name -> google.protobuf.Duration
-	3,  // 3: cajun.admin.v1.Queue.rules:type_name -> cajun.admin.v1.QueueRules
-	9,  // 4: cajun.admin.v1.QueueRules.rate_per:type_name -> google.protobuf.Duration
-	2,  // 5: cajun.admin.v1.ListQueuesResponse.queues:type_name -> cajun.admin.v1.Queue
-	6,  // 6: cajun.admin.v1.ListQueuesResponse.totals:type_name -> cajun.admin.v1.QueueTotal
-	0,  // 7: cajun.admin.v1.QueueTotal.status:type_name -> cajun.admin.v1.QueueStatus
-	9,  // 8: cajun.admin.v1.QueueTotal.age:type_name -> google.protobuf.Duration
-	1,  // 9: cajun.admin.v1.ChangeQueueRequest.change:type_name -> cajun.admin.v1.QueueChange
-	2,  // 10: cajun.admin.v1.ChangeQueueResponse.queue:type_name -> cajun.admin.v1.Queue
-	4,  // 11: cajun.admin.v1.QueueService.ListQueues:input_type -> cajun.admin.v1.ListQueuesRequest
-	7,  // 12: cajun.admin.v1.QueueService.ChangeQueue:input_type -> cajun.admin.v1.ChangeQueueRequest
-	5,  // 13: cajun.admin.v1.QueueService.ListQueues:output_type -> cajun.admin.v1.ListQueuesResponse
-	8,  // 14: cajun.admin.v1.QueueService.ChangeQueue:output_type -> cajun.admin.v1.ChangeQueueResponse
-	13, // [13:15] is the sub-list for method output_type
-	11, // [11:13] is the sub-list for method input_type
-	11, // [11:11] is the sub-list for extension type_name
-	11, // [11:11] is the sub-list for extension extendee
-	0,  // [0:11] is the sub-list for field type_name
+	10, // 1: cajun.admin.v1.Queue.age:type_name -> google.protobuf.Duration
+	10, // 2: cajun.admin.v1.Queue.next_run_in:type_name -> google.protobuf.Duration
+	4,  // 3: cajun.admin.v1.Queue.rules:type_name -> cajun.admin.v1.QueueRules
+	3,  // 4: cajun.admin.v1.Queue.waiting:type_name -> cajun.admin.v1.WaitingElements
+	10, // 5: cajun.admin.v1.QueueRules.rate_per:type_name -> google.protobuf.Duration
+	2,  // 6: cajun.admin.v1.ListQueuesResponse.queues:type_name -> cajun.admin.v1.Queue
+	7,  // 7: cajun.admin.v1.ListQueuesResponse.totals:type_name -> cajun.admin.v1.QueueTotal
+	0,  // 8: cajun.admin.v1.QueueTotal.status:type_name -> cajun.admin.v1.QueueStatus
+	10, // 9: cajun.admin.v1.QueueTotal.age:type_name -> google.protobuf.Duration
+	1,  // 10: cajun.admin.v1.ChangeQueueRequest.change:type_name -> cajun.admin.v1.QueueChange
+	3,  // 11: cajun.admin.v1.ChangeQueueRequest.shown:type_name -> cajun.admin.v1.WaitingElements
+	2,  // 12: cajun.admin.v1.ChangeQueueResponse.queue:type_name -> cajun.admin.v1.Queue
+	5,  // 13: cajun.admin.v1.QueueService.ListQueues:input_type -> cajun.admin.v1.ListQueuesRequest
+	8,  // 14: cajun.admin.v1.QueueService.ChangeQueue:input_type -> cajun.admin.v1.ChangeQueueRequest
+	6,  // 15: cajun.admin.v1.QueueService.ListQueues:output_type -> cajun.admin.v1.ListQueuesResponse
+	9,  // 16: cajun.admin.v1.QueueService.ChangeQueue:output_type -> cajun.admin.v1.ChangeQueueResponse
+	15, // [15:17] is the sub-list for method output_type
+	13, // [13:15] is the sub-list for method input_type
+	13, // [13:13] is the sub-list for extension type_name
+	13, // [13:13] is the sub-list for extension extendee
+	0,  // [0:13] is the sub-list for field type_name
 }
 
 func init() { file_cajun_admin_v1_queue_proto_init() }
@@ -911,7 +1041,7 @@ func file_cajun_admin_v1_queue_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_cajun_admin_v1_queue_proto_rawDesc), len(file_cajun_admin_v1_queue_proto_rawDesc)),
 			NumEnums:      2,
-			NumMessages:   7,
+			NumMessages:   8,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

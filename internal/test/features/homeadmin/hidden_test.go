@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -50,6 +51,19 @@ func TestOperatorsSeeNoHiddenField(t *testing.T) {
 			if strings.Contains(got, homeadmin.Secret) || strings.Contains(got, "before") || !strings.Contains(got, "cents") {
 				t.Errorf("the %s is %s", view, got)
 			}
+		}
+	})
+}
+
+func TestDeadLetterShowsRequestWithoutHiddenFields(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := newWorld(t, 1)
+		w.program.Fill(t, w.invoice("acme/1"))
+		w.Advance(10 * time.Minute)
+
+		list, err := w.Node(0).Runtime().Admin().ListDeadLetters(neutral.Context(t), &adminv1.ListDeadLettersRequest{WithRequests: true})
+		if got := list.String(); err != nil || strings.Contains(got, homeadmin.Secret) || !strings.Contains(got, "hello") {
+			t.Errorf("the dead letters are %s: %v", got, err)
 		}
 	})
 }

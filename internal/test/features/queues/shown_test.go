@@ -1,0 +1,176 @@
+package queues_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun"
+	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/features/queues"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+)
+
+// These tests change only what an operator has seen, and only once.
+
+// shown returns what an operator sees of the worker.
+func (w world) shown() *adminv1.GetActorResponse {
+	w.t.Helper()
+	actor, err := w.Node(0).Runtime().Admin().GetActor(w.t.Context(), &adminv1.GetActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"})
+	w.check(err)
+	return actor
+}
+
+// clearOfShown returns the request that clears the elements which wait in a queue now.
+func (w world) clearOfShown(method string) *adminv1.ChangeQueueRequest {
+	w.t.Helper()
+	all := w.shown().GetQueues()
+	q := all[slices.IndexFunc(all, func(q *adminv1.Queue) bool { return q.GetMethod() == method })]
+	return &adminv1.ChangeQueueRequest{Kind: q.GetKind(), Key: q.GetKey(), Method: method, Change: adminv1.QueueChange_QUEUE_CHANGE_CLEAR,
+		Shown: q.GetWaiting()}
+}
+
+func (w world) wantDeleted(r *adminv1.ChangeQueueRequest, want int64) {
+	w.t.Helper()
+	reply, err := w.Node(1).Runtime().Queues().ChangeQueue(w.t.Context(), r)
+	if err != nil || reply.GetDeleted() != uint64(want) {
+		w.t.Fatalf("the clear has deleted %d elements, want %d: %v", reply.GetDeleted(), want, err)
+	}
+}
+
+func TestClearKeepsLaterElements(t *testing.T) {
+	for _, n := range []struct{ shown, later int64 }{{1, 9}, {3, 300}, {300, 300}, {300, 0}} {
+		t.Run(fmt.Sprint(n), func(t *testing.T) {
+			inWorld(t, func(w world) {
+				w.pause(w.worker.Strict)
+				w.fill(strict, 1, n.shown)
+				request := w.clearOfShown("Strict")
+				w.fill(strict, n.shown+1, n.shown+n.later)
+
+				w.wantDeleted(request, n.shown)
+				w.wantDeleted(request, 0)
+				w.crash()
+				w.resume(w.worker.Strict)
+				w.Advance(time.Minute)
+				w.wantDone(span(n.shown+1, n.shown+n.later)...)
+			})
+		})
+	}
+}
+
+// TestClearOfQueueThatRuns lets shown elements move from the backlog to the front, beside later ones.
+func TestClearOfQueueThatRuns(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.pause(w.worker.Rated)
+		w.fill(func(p queuesv1cajun.WorkerPid) method { return p.Rated }, 1, 100)
+		w.Advance(time.Second)
+		request := w.clearOfShown("Rated")
+		request.IdempotencyKey = "once"
+		w.send(w.worker.Rated, 101, 102)
+		w.resume(w.worker.Rated)
+		w.Advance(17 * time.Minute)
+		w.pause(w.worker.Rated)
+		done := int64(len(w.done()))
+
+		w.wantDeleted(request, 100-done)
+		w.wantDeleted(request, 100-done) // the first reply
+		w.resume(w.worker.Rated)
+		w.Advance(time.Hour)
+		w.wantDone(append(span(1, done), 101, 102)...)
+	})
+}
+
+func TestTimerChangesOnlyAsShown(t *testing.T) {
+	inWorld(t, func(w world) {
+		w.check(cajun.Schedule(w.t.Context(), w.worker.Plain, job(1), cajun.Timer{Name: "t", After: day, Every: day}))
+		due := w.shown().GetTimers()[0].GetDue()
+		change := func(r *adminv1.ChangeTimerRequest) error {
+			r.Kind, r.Key, r.Name = queuesv1cajun.WorkerKind, "w", "t"
+			_, err := w.Node(0).Runtime().Admin().ChangeTimer(w.t.Context(), r)
+			return err
+		}
+
+		for range 2 {
+			w.check(change(&adminv1.ChangeTimerRequest{Change: adminv1.TimerChange_TIMER_CHANGE_SKIP, Due: due, IdempotencyKey: "skip"}))
+			w.check(change(&adminv1.ChangeTimerRequest{Change: adminv1.TimerChange_TIMER_CHANGE_RUN, IdempotencyKey: "run"}))
+		}
+		for _, to := range []adminv1.TimerChange{adminv1.TimerChange_TIMER_CHANGE_SKIP, adminv1.TimerChange_TIMER_CHANGE_RUN,
+			adminv1.TimerChange_TIMER_CHANGE_REMOVE} {
+			if err := change(&adminv1.ChangeTimerRequest{Change: to, Due: due}); connect.CodeOf(err) != connect.CodeFailedPrecondition {
+				w.t.Errorf("%v for an outdated due time: %v", to, err)
+			}
+		}
+
+		w.Advance(time.Minute)
+		w.wantDone(1)
+		if moved := w.shown().GetTimers()[0].GetDue().AsTime().Sub(due.AsTime()); moved != day {
+			w.t.Errorf("the timer was postponed by %v", moved)
+		}
+	})
+}
+
+func TestDiscardKeepsLaterDeadLetters(t *testing.T) {
+	inWorld(t, func(w world) {
+		admin := w.Node(0).Runtime().Admin()
+		w.failing(cajun.Final(errAway), 1, 2)
+		w.send(w.worker.Parallel, 1)
+		w.Advance(time.Second)
+		list, err := admin.ListDeadLetters(w.t.Context(), new(adminv1.ListDeadLettersRequest))
+		w.check(err)
+		w.Advance(time.Second)
+		w.send(w.worker.Parallel, 2)
+		w.Advance(time.Second)
+
+		reply, err := admin.DiscardDeadLetters(w.t.Context(),
+			&adminv1.DiscardDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Until: list.GetListed()}})
+		w.check(err)
+		if left := w.shown().GetDeadLetters(); len(left) != 1 || left[0].GetRequest().GetJson() != `{"number":"2"}` {
+			w.t.Errorf("of the list %v, %d were discarded, and these are left: %v", list, reply.GetDiscarded(), left)
+		}
+	})
+}
+
+// TestHangingAttempt lets the second attempt of a step hang. A retry cannot help, and a drain has to wait.
+func TestHangingAttempt(t *testing.T) {
+	inWorld(t, func(w world) {
+		answered := make(chan struct{})
+		w.Change(func(c *queues.Code) {
+			c.Job = func(context.Context, queues.Run) error {
+				if len(w.Runs("Parallel")) == 1 {
+					return cajun.RetryIn(errAway, time.Second)
+				}
+				<-answered
+				return nil
+			}
+		})
+		defer close(answered)
+		w.send(w.worker.Parallel, 1)
+		time.Sleep(5 * time.Second)
+		admin := w.Node(0).Runtime().Admin()
+		actor := w.shown()
+
+		_, err := admin.ChangeProcess(w.t.Context(), &adminv1.ChangeProcessRequest{Kind: queuesv1cajun.WorkerKind, Key: "w",
+			Id: actor.GetProcesses()[0].GetId(), Change: adminv1.ProcessChange_PROCESS_CHANGE_RETRY})
+		if connect.CodeOf(err) != connect.CodeFailedPrecondition {
+			w.t.Errorf("the retry of a running attempt: %v", err)
+		}
+
+		_, err = admin.DrainNode(w.t.Context(), &adminv1.DrainNodeRequest{Node: actor.GetActor().GetNode()})
+		w.check(err)
+		time.Sleep(5 * time.Second)
+		cluster, err := admin.GetCluster(w.t.Context(), new(adminv1.GetClusterRequest))
+		w.check(err)
+		i := slices.IndexFunc(cluster.GetMembers(), func(m *adminv1.Member) bool { return m.GetName() == actor.GetActor().GetNode() })
+		steps := cluster.GetMembers()[i].GetLoad().GetAwaitedSteps()
+		if steps.GetCount() != 1 || steps.GetLongest().GetKey() != "w" || steps.GetLongestTime().AsDuration() < 5*time.Second {
+			w.t.Errorf("the drain waits for %v", steps)
+		}
+		if shards := cluster.GetShards(); len(shards) != 1 || !shards[0].GetServesCalls() {
+			w.t.Errorf("these shards move: %v", shards)
+		}
+	})
+}
