@@ -30,7 +30,8 @@ func newDead(g *globals) *cobra.Command {
 		Use:   "dead [KIND[/KEY]]",
 		Short: "List, resend or discard dead letters",
 		Long: `List dead letters: async messages whose handlers have failed repeatedly. The node still retries
-them from time to time. Resend them after fixing the cause, or discard them.
+them from time to time. Resend them after fixing the cause, or discard them. The table shows the
+beginning of each request, and -o json its first 2,000 bytes.
 
 Either action unblocks a queue that the dead letter is blocking. To unblock the queue but keep the
 dead letter, use "cajun queues skip".`,
@@ -40,7 +41,7 @@ dead letter, use "cajun queues skip".`,
 		Args:              cobra.MaximumNArgs(1),
 		ValidArgsFunction: g.complete(suggestActors),
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			list, err := listDead(s, which, most)
+			list, err := listDeadWithRequests(s, which, most)
 			if err != nil {
 				return err
 			}
@@ -62,25 +63,40 @@ dead letter, use "cajun queues skip".`,
 
 // listDead returns the selected dead letters.
 func listDead(s *session, which *adminv1.DeadLetterSelection, most limit) (*adminv1.ListDeadLettersResponse, error) {
+	return readDeadLetters(s, which, most, false)
+}
+
+// listDeadWithRequests is listDead with the request of each.
+func listDeadWithRequests(s *session, which *adminv1.DeadLetterSelection, most limit) (*adminv1.ListDeadLettersResponse, error) {
+	return readDeadLetters(s, which, most, true)
+}
+
+func readDeadLetters(s *session, which *adminv1.DeadLetterSelection, most limit, withRequests bool) (*adminv1.ListDeadLettersResponse, error) {
 	if which.GetKey() != "" {
 		actor, err := s.actor(which.GetKind(), which.GetKey())
 		if actor == nil {
 			return nil, cmp.Or(err, unknownActor(which.GetKind(), which.GetKey()))
 		}
-		if deadCount(actor) == uint64(len(actor.GetDeadLetters())) {
+		letters := actor.GetDeadLetters() // only the first ones have requests
+		lacksRequests := withRequests && len(letters) > 0 && letters[0].GetRequest() != nil && letters[len(letters)-1].GetRequest() == nil
+		if deadCount(actor) == uint64(len(actor.GetDeadLetters())) && !lacksRequests {
 			first, next, err := firstOf(most, slices.DeleteFunc(actor.GetDeadLetters(), func(l *adminv1.DeadLetter) bool {
 				return which.GetMethod() != "" && which.GetMethod() != l.GetMethod()
 			}))
 			return &adminv1.ListDeadLettersResponse{DeadLetters: first, NextPageToken: next}, err
 		}
 	}
-	r := &adminv1.ListDeadLettersRequest{Kind: which.GetKind(), Key: which.GetKey(), Method: which.GetMethod(), Count: which.GetMethod() == ""}
+	r := &adminv1.ListDeadLettersRequest{Kind: which.GetKind(), Key: which.GetKey(), Method: which.GetMethod(), Count: which.GetMethod() == "",
+		WithRequests: withRequests}
 	list := new(adminv1.ListDeadLettersResponse)
 	var err error
 	list.DeadLetters, list.NextPageToken, err = pages(most, func(size uint32, token string) ([]*adminv1.DeadLetter, string, error) {
 		r.PageSize = size
 		r.PageToken = token
 		page, err := remote.Call(s.ctx, s.Client, s.ListDeadLetters, r)
+		if token == "" {
+			list.Listed = page.GetListed()
+		}
 		if r.GetCount() && err == nil {
 			list.Total = page.Total
 			r.Count = false
@@ -96,7 +112,7 @@ func deadCount(a *adminv1.GetActorResponse) uint64 {
 }
 
 func (c clock) deadTable(all []*adminv1.DeadLetter) *human.Table {
-	t := human.NewTable("STORED BY", "ID", "TO", "METHOD", "AGE", "ATTEMPTS", "NEXT ATTEMPT", "ERROR").WithReasons()
+	t := human.NewTable("STORED BY", "ID", "TO", "METHOD", "AGE", "ATTEMPTS", "NEXT ATTEMPT", "REQUEST", "ERROR").WithReasons()
 	for _, l := range all {
 		text := l.GetError()
 		if l.GetMaybeExecuted() {
@@ -106,9 +122,19 @@ func (c clock) deadTable(all []*adminv1.DeadLetter) *human.Table {
 			text = "(blocks its queue) " + text
 		}
 		t.Row(actorName(l.GetKind(), l.GetKey()), fmt.Sprint(l.GetId()), actorName(l.GetToKind(), l.GetToKey()),
-			l.GetMethod(), c.age(l.GetSince()), fmt.Sprint(l.GetAttempts()), c.until(l.GetNextAttempt()), text)
+			l.GetMethod(), c.age(l.GetSince()), fmt.Sprint(l.GetAttempts()), c.until(l.GetNextAttempt()), shortRequest(l), text)
 	}
 	return t
+}
+
+// shortRequest returns the beginning of the request of a dead letter.
+func shortRequest(l *adminv1.DeadLetter) string {
+	const most = 40 // characters
+	text := []rune(l.GetRequest().GetJson())
+	if len(text) > most {
+		return string(text[:most-1]) + "…"
+	}
+	return string(text)
 }
 
 // add adds the flags and the checks of a selection to a command.
@@ -187,7 +213,7 @@ func newResend(g *globals) *cobra.Command {
 		Use:   "resend KIND[/KEY] | --all",
 		Short: "Retry dead letters immediately",
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			n, err := changeDead(s, aboutDead(s, which, "Resend %s? The handlers run immediately."), func(token string) (uint32, string, error) {
+			n, err := changeDead(s, aboutDead(s, which, "Resend %s? The handlers run immediately.", ""), func(token string) (uint32, string, error) {
 				request := &adminv1.ResendDeadLettersRequest{Selection: which, InPages: true, PageToken: token}
 				reply, err := remote.Change(s.ctx, s.Client, s.ResendDeadLetters, request)
 				return reply.GetResent(), reply.GetNextPageToken(), err
@@ -207,12 +233,14 @@ func newDiscard(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "discard KIND[/KEY] | --all",
 		Short: "Delete dead letters, or cancel a SendAll fan-out",
-		Long: `Delete dead letters. Their handlers never run again, and the messages cannot be recovered.
+		Long: `Delete dead letters. Their handlers never run again, and the messages cannot be recovered. A workflow
+is cancelled without its compensations. Dead letters that appear after the confirmation prompt are kept.
 
 With --id, the command can also cancel a SendAll fan-out in progress. To find its ID, run
 "cajun show" on the sender.`,
 		RunE: sel.run(g, func(s *session, which *adminv1.DeadLetterSelection) error {
-			question := aboutDead(s, which, "Discard %s? The messages cannot be restored.")
+			question := aboutDead(s, which, "Discard %s? The messages cannot be restored.",
+				" A workflow among them is cancelled without its compensations.")
 			sendAll := selectedSendAll(s, which)
 			if sendAll != "" {
 				question = func() (string, error) {
@@ -253,8 +281,15 @@ func selectedSendAll(s *session, which *adminv1.DeadLetterSelection) string {
 	return ""
 }
 
-// aboutDead returns a question with the number of the selected dead letters.
-func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) consent.Question {
+// aboutDead returns a question with the number of the selected dead letters, and limits the selection to these. ofProcesses follows if a
+// process is among them.
+func aboutDead(s *session, which *adminv1.DeadLetterSelection, format, ofProcesses string) consent.Question {
+	question := func(number string, all []*adminv1.DeadLetter) string {
+		if slices.ContainsFunc(all, (*adminv1.DeadLetter).GetIsProcess) {
+			return fmt.Sprintf(format, number) + ofProcesses
+		}
+		return fmt.Sprintf(format, number)
+	}
 	return func() (string, error) {
 		list, err := listDead(s, which, 10*maxPage)
 		if err != nil {
@@ -265,7 +300,7 @@ func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) co
 		if id := which.GetId(); id != 0 {
 			all = slices.DeleteFunc(all, func(l *adminv1.DeadLetter) bool { return l.GetId() != id })
 			if len(all) > 0 || !isWhole {
-				return fmt.Sprintf(format, "1 dead letter"), nil
+				return question("1 dead letter", all), nil
 			}
 		}
 		if len(all) == 0 {
@@ -277,6 +312,11 @@ func aboutDead(s *session, which *adminv1.DeadLetterSelection, format string) co
 		} else if !isWhole {
 			number = "at least " + number
 		}
-		return fmt.Sprintf(format, number), nil
+
+		which.Until = list.GetListed()
+		if isWhole {
+			which.Until = slices.MaxFunc(all, func(x, y *adminv1.DeadLetter) int { return x.GetSince().AsTime().Compare(y.GetSince().AsTime()) }).GetSince()
+		}
+		return question(number, all), s.requireGuards(unguardedAdvice)
 	}
 }

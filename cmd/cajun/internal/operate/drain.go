@@ -16,7 +16,10 @@ func newDrain(g *globals) *cobra.Command {
 		Use:   "drain NODE",
 		Short: "Hand off a node's actors and shut it down gracefully",
 		Long: `Tell a node to hand off its actors to other nodes and shut down. Calls wait while their actor
-moves, and do not fail. The command returns as soon as the drain has started.`,
+moves, and do not fail. The command returns as soon as the drain has started.
+
+Running workflow steps delay the drain for up to 5 minutes, and are then cancelled and run again on
+another node. "cajun status" shows what the drain waits for.`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
 				return errors.New("name one node: cajun status lists them")
@@ -67,6 +70,9 @@ func whatToDrain(s *session, node string) (string, error) {
 		count(found.GetLoad().GetActors()))
 	if others == 0 {
 		question += " No other node can take them, so all calls will fail."
+	}
+	if found.GetName() == cluster.GetAnsweredBy() {
+		question += " This command is connected to it, so later commands need the --addr of another node."
 	}
 	return question, nil
 }

@@ -15,7 +15,7 @@ import (
 
 // finding is one thing that stops or delays calls.
 type finding struct {
-	// Type is overload, pause, node, link, shards, unserved, background, held, closed, actor, hot_actor, slow_step, queue, queues,
+	// Type is overload, pause, node, link, handoff, shards, unserved, background, held, closed, actor, hot_actor, slow_step, queue, queues,
 	// stopped_processes, failing_messages, dead_letters or paused_timers. The summary also has effects.
 	Type string `json:"type"`
 	What string `json:"what"` // the node, the actor, the shards, or the receiver of messages
@@ -118,7 +118,7 @@ func inCluster(c *adminv1.GetClusterResponse, atLeast time.Duration) []finding {
 				Node: m.GetName(), Since: moment(peer.GetSince()), Why: peer.GetError()})
 		}
 	}
-	return append(all, moving(c)...)
+	return append(all, handoffs(c)...)
 }
 
 // unserved returns the stored work and data that no running node can serve.
@@ -160,29 +160,6 @@ func storeTrouble(m *adminv1.Member) string {
 func suspended(m *adminv1.Member) bool {
 	left := m.GetLoad().GetLeaseLeft()
 	return left != nil && left.AsDuration() <= 0
-}
-
-// moving returns the shards that move now, by kind, owner and target.
-func moving(c *adminv1.GetClusterResponse) (all []finding) {
-	type move struct{ kind, from, to string }
-	name := members(c)
-	count := make(map[move]int)
-	var order []move
-	for _, shard := range c.GetShards() {
-		if shard.GetTarget() == "" {
-			continue
-		}
-		m := move{shard.GetKind(), name(shard.GetOwner()), name(shard.GetTarget())}
-		count[m]++
-		if count[m] == 1 {
-			order = append(order, m)
-		}
-	}
-	for _, m := range order {
-		all = append(all, finding{Type: "shards", What: plural(count[m], "shard", "shards") + " of " + m.kind, Node: m.from,
-			Why: fmt.Sprintf("moving to %s, and calls wait until then", m.to)})
-	}
-	return all
 }
 
 // plural returns a number with the word for it.

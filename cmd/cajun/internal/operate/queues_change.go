@@ -50,9 +50,12 @@ Running the command again skips the next failing element, so pass --element in s
 		},
 		{
 			use: "clear", short: "Delete all waiting elements from a queue", change: adminv1.QueueChange_QUEUE_CHANGE_CLEAR,
-			long: `Delete all waiting elements from a queue. This cannot be undone. Started workflows and dead letters
-are kept, including a dead letter that blocks the queue.`,
-			question: "Delete all elements that wait in %s? This cannot be undone.", done: "Deleted all elements that waited in %s.",
+			long: `Delete the waiting elements from a queue. This cannot be undone. Started workflows and dead letters
+are kept, including a dead letter that blocks the queue.
+
+Elements that arrive after the confirmation prompt are kept, too. With --yes, the command deletes
+whatever is waiting at that moment.`,
+			question: "Delete %s? This cannot be undone.", done: "Deleted %s.",
 			unchanged: "Nothing was changed, because no element waits in %s.",
 		},
 	}
@@ -99,8 +102,8 @@ func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
 	if r.GetElement() != 0 {
 		what = fmt.Sprintf("element %d of %s", r.GetElement(), what)
 	}
-	if c.change == adminv1.QueueChange_QUEUE_CHANGE_CLEAR && holdOf(s, r.GetKind(), r.GetKey()) != "" {
-		s.warn("warning: an import holds the actor, and it takes calls. So the queue may also have elements that are not from the file.")
+	if c.change == adminv1.QueueChange_QUEUE_CHANGE_CLEAR {
+		return c.clear(s, r, q, what)
 	}
 	reply := &adminv1.ChangeQueueResponse{Queue: q}
 	if r.GetElement() != 0 || c.change != adminv1.QueueChange_QUEUE_CHANGE_SKIP {
@@ -112,6 +115,41 @@ func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
 	if !reply.GetChanged() && s.cmd.Flags().Changed("element") && !c.wasDone(s, r) {
 		return s.printMiss(reply, fmt.Errorf("nothing was changed, because %s is not the first one that fails: cajun queues shows that", what))
 	}
+	return c.print(s, reply, what)
+}
+
+// clear deletes the waiting elements of the queue q, whose description is what. After a question, it deletes only those of the question.
+func (c queueChange) clear(s *session, r *adminv1.ChangeQueueRequest, q *adminv1.Queue, what string) error {
+	if holdOf(s, r.GetKind(), r.GetKey()) != "" {
+		s.warn("warning: an import holds the actor, and it takes calls. So the queue may also have elements that are not from the file.")
+	}
+	waitingIn := func(n uint64) string { return plural(n, "waiting element", "waiting elements") + " of " + what }
+	question := func() (string, error) {
+		r.Shown = q.GetWaiting()
+		if r.GetShown() == nil {
+			return "", errOldOwner
+		}
+		return queueSentence(q) + fmt.Sprintf(c.question, waitingIn(r.GetShown().GetCount())), s.requireGuards(unguardedAdvice)
+	}
+
+	reply, err := change(s, question, s.ChangeQueue, r)
+	switch {
+	case err != nil && r.GetShown() != nil:
+		return guardedError(err)
+	case err != nil:
+		return err
+	case reply.GetDeleted() > 0:
+		what = waitingIn(reply.GetDeleted())
+	case reply.GetChanged():
+		what = "all waiting elements of " + what
+	case r.GetShown() != nil:
+		c.unchanged = "Nothing was changed, because none of these elements waits in %s any more."
+	}
+	return c.print(s, reply, what)
+}
+
+// print prints the result of a change of what, and the queue after it.
+func (c queueChange) print(s *session, reply *adminv1.ChangeQueueResponse, what string) error {
 	result := c.unchanged
 	if reply.GetChanged() {
 		result = c.done
@@ -119,7 +157,7 @@ func (c queueChange) run(s *session, r *adminv1.ChangeQueueRequest) error {
 	if err := s.print(reply, result+"\n", what); err != nil || s.output == asJSON || reply.GetQueue() == nil {
 		return err
 	}
-	_, err = fmt.Fprintln(s.out, human.Clean(withError(fmt.Sprintf("Now: %s; %s", elements(reply.GetQueue()), queueState(reply.GetQueue())), reply.GetQueue())))
+	_, err := fmt.Fprintln(s.out, human.Clean(withError(fmt.Sprintf("Now: %s; %s", elements(reply.GetQueue()), queueState(reply.GetQueue())), reply.GetQueue())))
 	return err
 }
 

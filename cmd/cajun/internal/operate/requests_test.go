@@ -46,7 +46,7 @@ func TestFlagsOfLists(t *testing.T) {
 	for line, want := range map[string]proto.Message{
 		"timers --limit 7":                       &adminv1.ListTimersRequest{PageSize: 7},
 		"approvals --limit 7":                    &adminv1.ListApprovalsRequest{PageSize: 7},
-		"dead Account --limit 7 --method Refund": &adminv1.ListDeadLettersRequest{Kind: kind, PageSize: 7, Method: "Refund"},
+		"dead Account --limit 7 --method Refund": &adminv1.ListDeadLettersRequest{Kind: kind, PageSize: 7, Method: "Refund", WithRequests: true},
 		"actors Account --limit 7 --prefix acc-1 --exact -o csv": &adminv1.ReadTableRequest{
 			Kind: kind, Limit: 7, KeyPrefix: "acc-1", Exact: true, Csv: true},
 	} {

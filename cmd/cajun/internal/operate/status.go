@@ -22,8 +22,9 @@ func newStatus(g *globals) *cobra.Command {
 homes (partition keys).
 
 Problems are listed last: overloaded or unresponsive nodes, paused timers and async messages, nodes
-that cannot reach each other, moving shards, blocked queues, messages, timers and workflows that
-fail, dead letters, and actors that an import holds or has closed.`,
+that cannot reach each other, drains and moving shards with what they wait for, steps that have run
+for more than a minute, blocked queues, messages, timers and workflows that fail, dead letters, and
+actors that an import holds or has closed.`,
 		Args: cobra.NoArgs,
 	})
 }
@@ -72,7 +73,8 @@ func printStatus(s *session) error {
 	held, _ := findHeld(s, c)
 	queues := readQueues(s)
 	problems := slices.Concat(inCluster(c, longWait), unserved(failing.GetUnserved()), stalled(failing.GetStalled(), longWait), held,
-		queueLines(queues.findings(c, queueBlocked, 0)), summarize(failedWork(s, queues, failing.GetMessages())))
+		summarize(s.clock().slowSteps(failing.GetSlowSteps())), queueLines(queues.findings(c, queueBlocked, 0)),
+		summarize(failedWork(s, queues, failing.GetMessages())))
 	if len(problems) == 0 {
 		_, err := fmt.Fprintln(s.out, "\nAll nodes are responding and can reach each other. No shards are moving.")
 		return err

@@ -2,8 +2,12 @@ package operate
 
 import (
 	"cmp"
+	"crypto/rand"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -124,8 +128,23 @@ type timerChange struct {
 	done             string // the end of the sentence that reports success
 }
 
+// keyFlag is the flag with which a repeated command has no second effect.
+const keyFlag = "idempotency-key"
+
+// addsUp reports whether a repeat of the change has an effect of its own.
+func (t timerChange) addsUp() bool {
+	return t.change == adminv1.TimerChange_TIMER_CHANGE_SKIP || t.change == adminv1.TimerChange_TIMER_CHANGE_RUN
+}
+
+// isForDueTime reports whether the change concerns the next call of a timer, and not the whole timer.
+func (t timerChange) isForDueTime(timer *adminv1.Timer) bool {
+	removesOnlyCall := timer.GetInterval() == nil && (t.addsUp() || t.change == adminv1.TimerChange_TIMER_CHANGE_REMOVE)
+	return removesOnlyCall || t.change == adminv1.TimerChange_TIMER_CHANGE_SKIP
+}
+
 func (t timerChange) command(g *globals) *cobra.Command {
-	return consent.Require(&cobra.Command{
+	var givenKey string
+	cmd := &cobra.Command{
 		Use:               t.use + " KIND/KEY TIMER",
 		Aliases:           t.aliases,
 		Short:             t.short,
@@ -134,19 +153,67 @@ func (t timerChange) command(g *globals) *cobra.Command {
 		Args:              actorAndPart("name one actor and its timer, such as Account/alice interest: cajun timers lists them"),
 		ValidArgsFunction: g.complete(suggestActors, suggestTimers),
 		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
-			request := &adminv1.ChangeTimerRequest{Kind: kind, Key: key, Name: args[1], Change: t.change}
-			question := consent.Text(t.question, "the timer "+args[1]+" of "+actorName(kind, key))
-			reply, err := change(s, question, s.ChangeTimer, request)
-			if err != nil {
-				return err
-			}
-			if !reply.GetFound() {
-				return s.printMiss(reply, fmt.Errorf("nothing was changed, because %s has no timer %s: cajun timers lists them",
-					actorName(kind, key), human.Clean(args[1])))
-			}
-			return s.print(reply, "The timer %s of %s %s.\n", human.Clean(args[1]), actorName(kind, key), t.done)
+			return t.run(s, &adminv1.ChangeTimerRequest{Kind: kind, Key: key, Name: args[1], Change: t.change, IdempotencyKey: givenKey})
 		}),
-	})
+	}
+	if t.addsUp() {
+		cmd.Flags().StringVar(&givenKey, keyFlag, "", "take effect only once, however often the command runs with this `key` within 24 hours")
+	}
+	return consent.Require(cmd)
+}
+
+func (t timerChange) run(s *session, r *adminv1.ChangeTimerRequest) error {
+	switch {
+	case r.GetIdempotencyKey() != "":
+		if err := s.requireGuards("leave out --" + keyFlag); err != nil {
+			return err
+		}
+	case s.cmd.Flags().Changed(keyFlag):
+		return errors.New("nothing was changed, because --" + keyFlag + " is empty")
+	case t.addsUp():
+		r.IdempotencyKey = rand.Text()
+	}
+
+	reply, err := change(s, func() (string, error) { return t.ask(s, r) }, s.ChangeTimer, r)
+	if r.GetDue() != nil {
+		err = guardedError(err)
+	}
+	if t.addsUp() && errors.Is(err, remote.ErrMayBeMade) {
+		return fmt.Errorf("%w; to repeat it without a second effect, add --%s %s", err, keyFlag, human.Clean(r.GetIdempotencyKey()))
+	}
+	if err != nil {
+		return err
+	}
+	if !reply.GetFound() {
+		return s.printMiss(reply, noTimer(r))
+	}
+	return s.print(reply, "The timer %s of %s %s.\n", human.Clean(r.GetName()), actorName(r.GetKind(), r.GetKey()), t.done)
+}
+
+// ask returns the question about a request. If it names a due time, it limits the request to that.
+func (t timerChange) ask(s *session, r *adminv1.ChangeTimerRequest) (string, error) {
+	actor, err := s.actor(r.GetKind(), r.GetKey())
+	if err != nil {
+		return "", err
+	}
+	i := slices.IndexFunc(actor.GetTimers(), func(timer *adminv1.Timer) bool { return timer.GetName() == r.GetName() })
+	if i < 0 {
+		return "", noTimer(r)
+	}
+
+	question := fmt.Sprintf(t.question, "the timer "+r.GetName()+" of "+actorName(r.GetKind(), r.GetKey()))
+	timer := actor.GetTimers()[i]
+	if !t.isForDueTime(timer) {
+		return question, nil
+	}
+	r.Due = timer.GetDue()
+	due := fmt.Sprintf("The next call is due at %s (%s). ", r.GetDue().AsTime().Local().Format(time.DateTime), s.clock().until(r.GetDue()))
+	return due + question, s.requireGuards(unguardedAdvice)
+}
+
+func noTimer(r *adminv1.ChangeTimerRequest) error {
+	return fmt.Errorf("nothing was changed, because %s has no timer %s: cajun timers lists them", actorName(r.GetKind(), r.GetKey()),
+		human.Clean(r.GetName()))
 }
 
 func suggestTimers(c *completion) {

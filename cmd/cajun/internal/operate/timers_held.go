@@ -37,6 +37,8 @@ func addSelections(g *globals, skip *cobra.Command) {
 			return skipOne(s.cmd, args)
 		case err != nil:
 			return err
+		case s.cmd.Flags().Changed(keyFlag):
+			return errors.New("--" + keyFlag + " is only for one timer: a skip of held timers is safe to repeat without it")
 		case len(args) == 2:
 			return skipDue(s, of, args[0], args[1])
 		}

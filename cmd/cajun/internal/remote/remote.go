@@ -126,10 +126,13 @@ func Change[Q, R any](
 		return reply, err
 	}, request)
 	if open {
-		err = fmt.Errorf("%w (the change may have been made)", err)
+		err = fmt.Errorf("%w (%w)", err, ErrMayBeMade)
 	}
 	return reply, err
 }
+
+// ErrMayBeMade is part of the error of a change whose reply is missing.
+var ErrMayBeMade = errors.New("the change may have been made")
 
 // Timeout returns the time limit of a call.
 func (c *Client) Timeout() time.Duration { return c.timeout }

@@ -53,6 +53,7 @@ func New() *Service {
 			Kind: Account, Key: fmt.Sprintf("acc-%d", i), Id: 7 + i, ToKind: Auction, ToKey: "lamp", Method: "Refund",
 			Error: "the payment provider answers 503", Attempts: 12, Since: s.at(10 * time.Minute),
 			NextAttempt: s.at(61 * time.Minute), MaybeExecuted: i == 2,
+			Request: &adminv1.ProcessValue{Json: fmt.Sprintf(`{"order":"o-%d","cents":"%d"}`, 81+i, 1200*(i+1)), Size: 9},
 		})
 	}
 	return s
@@ -88,7 +89,7 @@ var nodes = []string{"shop-0", "shop-1", "shop-2"}
 
 // GetCluster implements the API.
 func (s *Service) GetCluster(_ context.Context, r *adminv1.GetClusterRequest) (*adminv1.GetClusterResponse, error) {
-	c := &adminv1.GetClusterResponse{Name: "shop", AnsweredBy: nodes[0]}
+	c := &adminv1.GetClusterResponse{Name: "shop", AnsweredBy: nodes[0], GuardsChanges: true}
 	for i, name := range nodes {
 		m := &adminv1.Member{Session: "session-" + name, Name: name, Address: fmt.Sprintf("10.0.0.%d:7000", i+1),
 			Version: "0.4.0", State: adminv1.MemberState_MEMBER_STATE_ACTIVE, Leader: i == 0,
@@ -109,6 +110,7 @@ func (s *Service) GetCluster(_ context.Context, r *adminv1.GetClusterRequest) (*
 			shard := &adminv1.Shard{Kind: kind, Number: n, Owner: "session-" + nodes[n%3], Epoch: 3}
 			if n == 5 {
 				shard.Target = "session-" + nodes[1]
+				shard.ServesCalls = new(false)
 			}
 			if r.GetWithShards() || shard.Target != "" {
 				c.Shards = append(c.Shards, shard)
@@ -279,7 +281,7 @@ func (s *Service) ListDeadLetters(context.Context, *adminv1.ListDeadLettersReque
 ) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	return &adminv1.ListDeadLettersResponse{DeadLetters: slices.Clone(s.dead)}, nil
+	return &adminv1.ListDeadLettersResponse{DeadLetters: slices.Clone(s.dead), Listed: timestamppb.Now()}, nil
 }
 
 // ListFailingMessages implements the API.

@@ -15,7 +15,8 @@ import (
 func queue(kind, key string) *adminv1.Queue {
 	return &adminv1.Queue{Kind: kind, Key: key, Method: "Notify", Node: "shop-0", Status: adminv1.QueueStatus_QUEUE_STATUS_BLOCKED,
 		Length: 1204, Age: durationpb.New(3 * time.Hour), FailingElement: 17, Attempts: 5, Error: "410 Gone",
-		Rules: &adminv1.QueueRules{IsProcess: true, StrictOrder: true, AtOnce: 1, RateCount: 10, RatePer: durationpb.New(time.Second)}}
+		Waiting: &adminv1.WaitingElements{Count: 1204},
+		Rules:   &adminv1.QueueRules{IsProcess: true, StrictOrder: true, AtOnce: 1, RateCount: 10, RatePer: durationpb.New(time.Second)}}
 }
 
 // Queues implements the API for queues. It is not a part of Service, so that tests also have a console without it.
