@@ -17,11 +17,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/console"
 	"github.com/cajun-go/cajun/console/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -77,4 +80,32 @@ func testCalls(t *testing.T, b *browser) {
 	p.Eval(`location.hash = "#/tables?kind=lab.v1.Account&where=cents>200&sort=cents&down=1"`)
 	p.sees("380", "1 to 5 of 5")
 	p.photograph("table")
+
+	dryrun.Put(t, node, "alice", 777)
+	p.press("Filter")
+	p.sees("777", "As of ")
+	p.Eval(`URL.createObjectURL = blob => (blob.text().then(text => (window.csv = text)), "data:,"); document.querySelector("[name=where]").value = "cents = 777"`)
+	p.press("Download CSV")
+	p.Until(`window.csv?.includes("alice") && !csv.includes("carol")`)
+	p.Eval(`location.hash = "#/tables?kind=lab.v1.Account&page=9"`)
+	p.sees("This page is past the end.")
+}
+
+// testSlowDryRun has a dry run that takes longer than the page waits for a list.
+func testSlowDryRun(t *testing.T, b *browser) {
+	l := &dryrun.Lab{Scripts: map[string]dryrun.Script{"slow": func(ctx context.Context, a *dryrun.Account, _ string) error {
+		sleep.For(ctx, 6*time.Second)
+		a.State.Cents++
+		return nil
+	}}}
+	addr := testserver.FreeAddress(t)
+	dryrun.Put(t, cajuntest.Start(t, 1, l.Host(), console.With(addr)).Node(0), "alice", 500)
+
+	p := b.open(t, desktop, "http://"+addr+"/#/actors/lab.v1.Account/alice")
+	p.sees("Pay moves money")
+	p.Eval(`document.querySelector("section select").value = "Run"; document.querySelector("section select").dispatchEvent(new Event("change"))`)
+	p.Until(`$("textarea").value.includes("name")`)
+	p.Eval(`document.querySelector("textarea").value = '{"name":"slow"}'`)
+	p.press("Dry run")
+	p.sees("Waiting for the handler", "cents: 500 → 501")
 }

@@ -23,25 +23,32 @@ var desktop = view{width: 1280, height: 900, scheme: "light"}
 func TestPage(t *testing.T) {
 	b := newBrowser(t)
 	for name, test := range map[string]func(*testing.T, *browser){
-		"Views":       testViews,
-		"DeadLetters": testDeadLetters,
-		"Operations":  testOperations,
-		"Timers":      testTimers,
-		"Calls":       testCalls,
-		"Watch":       testWatch,
-		"Table":       testTable,
-		"History":     testHistory,
-		"Rows":        testRows,
-		"Queues":      testQueues,
-		"Processes":   testProcesses,
-		"Pause":       testPause,
-		"Overload":    testOverload,
-		"Stalled":     testStalled,
-		"HostileKey":  testHostileKey,
-		"Search":      testSearch,
-		"Outage":      testOutage,
-		"HiddenData":  testHiddenData,
-		"Polling":     testPolling,
+		"Views":        testViews,
+		"DeadLetters":  testDeadLetters,
+		"Operations":   testOperations,
+		"Timers":       testTimers,
+		"Calls":        testCalls,
+		"Watch":        testWatch,
+		"Table":        testTable,
+		"History":      testHistory,
+		"Rows":         testRows,
+		"Queues":       testQueues,
+		"Processes":    testProcesses,
+		"Pause":        testPause,
+		"Overload":     testOverload,
+		"Stalled":      testStalled,
+		"HostileKey":   testHostileKey,
+		"Search":       testSearch,
+		"Outage":       testOutage,
+		"HiddenData":   testHiddenData,
+		"Polling":      testPolling,
+		"ClearOfShown": testClearOfShown,
+		"LostReply":    testLostReply,
+		"DeadRequests": testDeadRequests,
+		"HangingStep":  testHangingStep,
+		"SlowDryRun":   testSlowDryRun,
+		"SlowSteps":    testSlowSteps,
+		"Widths":       testWidths,
 	} {
 		t.Run(name, func(t *testing.T) { test(t, b) })
 	}
@@ -111,19 +118,19 @@ func testDeadLetters(t *testing.T, b *browser) {
 	s := newShop(t)
 	p := b.open(t, desktop, s.address+"/#/dead-letters")
 	p.press("Resend")
-	p.sees("Resend the Refund call to shop.v1.Auction lamp?")
-	p.press("Cancel")
+	p.sees("Resend the message Refund (ID 7) to Auction / lamp?")
+	p.press("Do not resend")
 	p.Until(`!document.querySelector("dialog")`)
 	if got := s.Changes(); len(got) > 0 {
 		t.Errorf("a cancelled dialog has changed %q", got)
 	}
 	p.press("Resend")
-	p.press("Resend")
+	p.press("Resend message")
 	p.sees("1 dead letter resent.")
 	p.Until(`!document.body.innerText.includes("acc-0")`)
 	p.press("Discard all")
 	p.sees("This cannot be undone.")
-	p.press("Discard")
+	p.press("Discard 2 dead letters")
 	p.sees("2 dead letters discarded.", "No dead letters.")
 	want := []string{"resend bank.v1.Account/acc-0/7",
 		"discard bank.v1.Account/acc-1/8", "discard bank.v1.Account/acc-2/9"}
@@ -155,23 +162,23 @@ func testTimers(t *testing.T, b *browser) {
 	p := b.open(t, desktop, s.address+"/#/timers?kind=bank.v1.Account")
 	p.press("Pause")
 	p.sees("Pause: the timer interest of acc-001?")
-	p.press("Pause")
+	p.press("Pause timer")
 	p.sees("paused")
 	p.Eval(`location.hash = "#/actors/bank.v1.Account/acc-001"`)
 	p.sees("paused", "0 2 * * MON-FRI Europe/Berlin")
 	p.press("Resume")
 	p.sees("once for all missed times")
-	p.press("Resume")
+	p.press("Resume timer")
 	p.Until(`!document.body.innerText.includes("paused")`)
 	p.press("Skip")
-	p.press("Skip")
+	p.press("Skip this call")
 	p.sees("Skip: done.")
 	p.press("Run now")
-	p.press("Run now")
+	p.press("Run timer now")
 	p.sees("Run now: done.")
 	p.press("Remove")
 	p.sees("Only the application can set it again")
-	p.press("Remove")
+	p.press("Remove timer")
 	p.sees("Remove: done.")
 	want := []string{"pause bank.v1.Account/acc-001/interest", "resume bank.v1.Account/acc-001/interest",
 		"skip bank.v1.Account/acc-001/interest", "run bank.v1.Account/acc-001/interest", "remove bank.v1.Account/acc-001/interest"}
@@ -250,7 +257,7 @@ func testSearch(t *testing.T, b *browser) {
 	p := b.open(t, desktop, s.address)
 	p.sees("36.3k")
 	p.Key("/", "/")
-	p.Type("Account/acc-12")
+	p.Type("account/acc-12")
 	p.Key("Enter", "\r")
 	p.Until(`document.querySelectorAll("tbody tr").length === 10`)
 	if got := p.Eval("location.hash"); got != "#/actors?kind=bank.v1.Account&key=acc-12" {

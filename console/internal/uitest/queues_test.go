@@ -81,19 +81,20 @@ func testQueues(t *testing.T, b *browser) {
 	p = b.open(t, view{1280, 900, "light", 10}, site.URL+"/#/actors/queues.v1.Worker/acme")
 	p.sees("blocks its queue", "3 h ago")
 	p.photograph("queues-actor")
-	change := func(action string, want func(cajun.QueueStatus) bool) {
+	change := func(action, confirmation, result string, want func(cajun.QueueStatus) bool) {
 		t.Helper()
 		p.Until(`[...document.querySelectorAll("table[aria-label=Queues] tr")].find(r => r.innerText.includes("StrictProcess")).` +
 			`querySelectorAll("button").values().find(b => b.innerText === "` + action + `").click() ?? true`)
 		p.sees("the queue StrictProcess of acme?")
-		p.press(action)
-		p.sees(action + ": done.")
+		p.press(confirmation)
+		p.sees(result)
 		if s, err := cajun.QueueOf(acme.StrictProcess).Status(t.Context()); err != nil || !want(s) {
 			t.Fatalf("after %s, the queue is %+v: %v", action, s, err)
 		}
 	}
-	change("Pause", func(s cajun.QueueStatus) bool { return s.Paused })
-	change("Skip", func(s cajun.QueueStatus) bool { return !s.Blocked && s.Length == 4 })
-	change("Clear", func(s cajun.QueueStatus) bool { return s.Length == 0 })
-	change("Resume", func(s cajun.QueueStatus) bool { return !s.Paused })
+	change("Pause", "Pause queue", "Pause: done.", func(s cajun.QueueStatus) bool { return s.Paused })
+	change("Skip", "Skip element", "Skip: done.", func(s cajun.QueueStatus) bool { return !s.Blocked && s.Length == 4 })
+	p.Until(`!document.body.innerText.includes("blocks its queue")`)
+	change("Clear", "Delete 4 elements", "4 elements deleted.", func(s cajun.QueueStatus) bool { return s.Length == 0 })
+	change("Resume", "Resume queue", "Resume: done.", func(s cajun.QueueStatus) bool { return !s.Paused })
 }

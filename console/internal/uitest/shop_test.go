@@ -46,6 +46,8 @@ type shop struct {
 	lanes []*adminv1.Lane
 	// stalled is the background work that keeps failing.
 	stalled []*adminv1.StalledWork
+	// slowSteps are added to those of the cluster.
+	slowSteps []*adminv1.SlowStep
 	// key is the key of a busy actor.
 	key   string
 	calls map[string]uint64
@@ -106,6 +108,7 @@ func (s *shop) ListFailingMessages(ctx context.Context, r *adminv1.ListFailingMe
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	reply.Stalled = s.stalled
+	reply.SlowSteps = append(reply.SlowSteps, s.slowSteps...)
 	return reply, err
 }
 
@@ -114,6 +117,7 @@ func (s *shop) GetCluster(ctx context.Context, r *adminv1.GetClusterRequest) (*a
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	reply.Paused = s.paused && !slices.Contains(s.Changes(), "resume")
+	reply.Kinds[1].Processes = []string{"Ship"}
 	reply.Members[1].Load.Lanes = s.lanes
 	for _, m := range reply.GetMembers() {
 		if m.GetName() == s.missing {

@@ -7,14 +7,27 @@ import { fileURLToPath } from "node:url"
 const here = dirname(fileURLToPath(import.meta.url))
 const out = join(here, "..", "assets")
 
-// smaller removes what the minifier keeps: the indentation within templates, and sorts of charts that the page does not have.
+// uPlot has features that plot.js does not use. Without these lines, and with constant conditions, the minifier removes them.
+const unusedInPlots = [
+  [/^\t\(paths\.(stepped|bars|spline) += \w+\);$/gm, ""], // other sorts of charts
+  [/\bmode == 1\b/g, "true"],
+  [/\bmode == 2\b/g, "false"], // scatter plots
+  [/\b(\w+\.)?distr == (2|4|100)\b/g, "false"], // other scales
+  [/\baxis\.label != null/g, "false"], // titles of axes
+  [/\bselect\.show\b/g, "false"], // selecting and zooming with the mouse
+  [/^\t+(onMouse\(|events\.)(mousedown|dblclick)\b.*$|^\tevents\.mouseup =.*$/gm, ""],
+  [/^\tuPlot\.(join|tzDate) .*$/gm, ""], // helpers for programs
+  [/(?<=\(|&& )(showLegend|legend\.live|multiValLegend|cursorFocus|cursorOnePt)\b(?! =)/g, "false"], // its own legend, and focused lines
+]
+
+// smaller removes what the minifier keeps: the white space within templates, and these features.
 const smaller = {
   name: "smaller",
   setup: b =>
     b.onLoad({ filter: /\.js$/ }, async ({ path }) => {
-      const without = async unused => ({ contents: (await readFile(path, "utf8")).replace(unused, "") })
-      if (path.endsWith("uPlot.esm.js")) return without(/^\t\(paths\.(stepped|bars|spline) += \w+\);$/gm)
-      if (path.startsWith(join(here, "src"))) return without(/^ +/gm)
+      const edit = async edits => ({ contents: edits.reduce((text, [from, to]) => text.replace(from, to), await readFile(path, "utf8")) })
+      if (path.endsWith("uPlot.esm.js")) return edit(unusedInPlots)
+      if (path.startsWith(join(here, "src"))) return edit([[/^ +/gm, ""], [/\n(?=<)/g, ""]])
     }),
 }
 

@@ -12,6 +12,8 @@ const services = {
   AwaitCommit: "LiveService",
 }
 const answerWithin = 10_000 // ms
+// patience is the time in ms for requests that run handlers or read all actors of a type. The node has its own limits for them.
+export const patience = 600_000
 const largestMessage = 16 << 20 // bytes
 
 // skew is the difference between the clocks of the node and of this computer in ms. ahead is the same for the cluster's time.
@@ -74,8 +76,8 @@ async function post(method, type, body, signal) {
 }
 
 // call makes a unary call. It throws a Failure, or the reason of the signal if the signal ends the call.
-export async function call(method, request = {}, signal = undefined) {
-  const limit = AbortSignal.timeout(answerWithin)
+export async function call(method, request = {}, signal = undefined, within = answerWithin) {
+  const limit = AbortSignal.timeout(within)
   try {
     const both = signal ? AbortSignal.any([signal, limit]) : limit
     const response = await post(method, "application/json", JSON.stringify(request), both)
@@ -84,7 +86,21 @@ export async function call(method, request = {}, signal = undefined) {
     return await response.json()
   } catch (error) {
     if (error instanceof Failure || signal?.aborted) throw error
-    throw silent(limit.aborted ? `timed out after ${answerWithin / 1000} s` : error.message)
+    throw silent(limit.aborted ? `timed out after ${within / 1000} s` : error.message)
+  }
+}
+
+// refusals are the codes with which a node declines a request.
+const refusals = ["invalid_argument", "failed_precondition", "not_found", "permission_denied", "unauthenticated", "unimplemented"]
+
+// change is call for a request that changes something. Its Failure has isOpen if the change may have been made.
+export async function change(method, request) {
+  try {
+    return await call(method, request, undefined, patience)
+  } catch (error) {
+    error.isOpen = !refusals.includes(error.code)
+    if (error.isOpen) error.message = `${error.message.replace(/\.?$/, ".")} The change may have been made.`
+    throw error
   }
 }
 

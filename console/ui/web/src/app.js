@@ -1,9 +1,10 @@
 import { html, render } from "htm/preact"
 import { useCallback, useEffect, useRef, useState } from "preact/hooks"
+import { useConfirm } from "./confirm.js"
 import { useCall, useEvents } from "./data.js"
 import { time } from "./format.js"
 import { decode, go, link, useRoute } from "./route.js"
-import { Cluster, Notice, useConfirm } from "./parts.js"
+import { Action, Cluster, Notice } from "./parts.js"
 import { History } from "./statistics.js"
 import { Actor } from "./views/actor.js"
 import { Actors } from "./views/actors.js"
@@ -11,7 +12,7 @@ import { Approvals } from "./views/approvals.js"
 import { DeadLetters } from "./views/deadletters.js"
 import { Events } from "./views/events.js"
 import { Methods } from "./views/methods.js"
-import { Nodes } from "./views/nodes.js"
+import { Nodes, wasDrained } from "./views/nodes.js"
 import { Overview } from "./views/overview.js"
 import { Processes } from "./views/processes.js"
 import { Queues } from "./views/queues.js"
@@ -33,12 +34,15 @@ const views = [
   ["events", "Events", Events],
 ]
 
-// find splits "Account/alice" into a kind and the beginning of a key. The kind may lack its package. The command line
-// writes "Account:alice%0A" if a key has characters that people cannot see.
+// find splits "Account/alice" into a kind and the beginning of a key. The kind may lack its package and its capitals. The
+// command line writes "Account:alice%0A" if a key has characters that people cannot see.
 function find(text, kinds) {
   const [, first, colon, rest] = /^([^/:]*)(?:(:)|\/)(.*)$/s.exec(text) ?? []
-  const fits = name => name === first || name.endsWith(`.${first}`)
-  const kind = first && (kinds.find(k => fits(k.name)) ?? kinds.find(k => k.names?.some(fits)))
+  const search = fold => {
+    const fits = name => fold(`.${name}`).endsWith(fold(`.${first}`))
+    return kinds.find(k => fits(k.name)) ?? kinds.find(k => k.names?.some(fits))
+  }
+  const kind = first && (search(name => name) ?? search(name => name.toLowerCase()))
   return kind ? { kind: kind.name, key: colon ? decode(rest) : rest } : { key: text }
 }
 
@@ -88,7 +92,9 @@ function Header({ view, cluster }) {
 function Outage({ cluster }) {
   if (!cluster.error) return null
   const old = cluster.data && ` The page shows data from ${time(new Date(cluster.time))}.`
-  return html`<div role="alert"><${Notice} tone="bad">${cluster.error.message}${old} ${" "}
+  const own = cluster.data?.members?.find(m => m.name === cluster.data.answeredBy)
+  const reason = own && wasDrained(own) ? `${own.name} served this page, and was drained. Open the dashboard of another node.` : cluster.error.message
+  return html`<div role="alert"><${Notice} tone="bad">${reason}${old} ${" "}
     <button onClick=${cluster.refresh}>Try again</button><//></div>`
 }
 
@@ -103,13 +109,14 @@ function Pause({ cluster }) {
       "This cannot be undone while the nodes are running.",
     ],
     action: "Resume",
+    keep: "Stay paused",
     danger: true,
     method: "ResumeCluster",
     request: {},
     done: () => "Timers and async messages resumed.",
   }
   return html`<div role="alert"><${Notice} tone="bad"><b>Timers and async messages are paused.</b> Calls are still served.
-    <button onClick=${() => ask(question)}>Resume</button><//></div>${dialog}`
+    <${Action} needsData=${false} onClick=${() => ask(question)}>Resume<//><//></div>${dialog}`
 }
 
 function View({ route: { path, query } }) {
@@ -156,9 +163,12 @@ function useNewPage(path, main) {
   }, [path])
 }
 
+// programFirst puts Cajun's own kinds behind those of the program, because the views open on the first kind.
+const programFirst = ({ kinds }) => kinds?.sort((a, b) => a.name.startsWith("cajun.") - b.name.startsWith("cajun."))
+
 function App() {
   const route = useRoute()
-  const cluster = useCall("GetCluster", {}, 3000)
+  const cluster = useCall("GetCluster", {}, 3000, programFirst)
   const events = useEvents(["", "events"].includes(route.path[0]))
   const { statistics, history } = useStatistics()
   const [message, say] = useMessage()

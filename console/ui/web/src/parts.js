@@ -1,9 +1,9 @@
 // Small parts of all views. Preact writes every value as text, so no value of the cluster becomes HTML.
 import { html } from "htm/preact"
 import { createContext } from "preact"
-import { useContext, useEffect, useRef, useState } from "preact/hooks"
-import { call, clusterNow, now } from "./api.js"
-import { date, keyText, number, span, split } from "./format.js"
+import { useContext, useState } from "preact/hooks"
+import { clusterNow, now } from "./api.js"
+import { date, keyText, number, plural, span, split } from "./format.js"
 import { actorLink, link } from "./route.js"
 
 // Cluster contains the data that all views share.
@@ -12,6 +12,9 @@ export const useCluster = () => useContext(Cluster)
 
 // stuckAfter is the time in seconds after which a handler or a waiting call is marked.
 export const stuckAfter = 10
+
+// overdueAfter is the time in seconds after which a due time no longer counts as now. Lists can be half as old.
+const overdueAfter = 60
 
 export const Kind = ({ name }) => {
   const [prefix, last] = split(name)
@@ -33,14 +36,21 @@ export const NodeName = ({ name }) => html`<a href=${link(["nodes"], { node: nam
 export const since = (text, clock = now) => (text ? (clock() - Date.parse(text)) / 1000 : 0)
 
 // Ago shows how long ago something happened, and Until how long it takes until something happens. The times
-// of stored tasks are the cluster's.
+// of stored tasks are the cluster's. With isHeld, nothing happens at that time.
 export const Ago = ({ time, stored }) =>
   time ? html`<time datetime=${time} title=${date(time)}>${span(since(time, stored ? clusterNow : now))} ago</time>` : "–"
-export const Until = ({ time }) => {
+export const Until = ({ time, isHeld }) => {
   if (!time) return "–"
   const left = -since(time, clusterNow)
-  return html`<time datetime=${time} title=${date(time)}>${left > 0 ? `in ${span(left)}` : "now"}</time>`
+  const past = isHeld || -left > overdueAfter ? `overdue by ${span(-left)}` : "now"
+  return html`<time datetime=${time} title=${date(time)}>${left > 0 ? `in ${span(left)}` : past}</time>`
 }
+
+// Value shows a request or a result as text. missing is the reason for a value without text.
+export const Value = ({ of: v, missing = "it may contain redacted fields" }) =>
+  v.json
+    ? html`<code class="value" tabindex="0">${v.json}${v.isCut && "…"}</code>`
+    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because ${v.isCut ? "it is too large" : missing}</div>`
 
 export const Badge = ({ tone = "", children }) => html`<span class=${`badge ${tone}`}>${children}</span>`
 
@@ -118,50 +128,23 @@ export function Table({ label, columns, rows, id, empty, sortBy, mark }) {
 }
 
 // List shows the rows of a reply, and why they are missing or not complete. Table describes the other fields.
-export const List = ({ of, rows, ...table }) => html`
+export const List = ({ of, rows, empty, ...table }) => html`
   <${Problem} of=${of} what="Could not refresh the list" />
   <${Missing} nodes=${of.data?.missing} />
-  ${(of.data || !of.error) && html`<${Table} ...${table} rows=${of.data && (rows ?? [])} />`}`
+  ${(of.data || !of.error) && html`<${Table} ...${table} rows=${of.data && (rows ?? [])}
+    empty=${of.error || of.data?.missing?.length ? "Unknown, because not all nodes have responded." : empty} />`}`
 
-// Confirm asks before a change, makes the call, and reports the result. The field ask contains the texts and the call.
-export function Confirm({ ask, close }) {
-  const box = useRef()
-  const [state, setState] = useState({})
-  const { say } = useCluster()
-  useEffect(() => {
-    setState({})
-    if (ask) box.current.showModal()
-  }, [ask])
-  if (!ask) return null
-  const run = async event => {
-    event.preventDefault()
-    setState({ busy: true })
-    try {
-      say(ask.done(await (ask.call ?? call)(ask.method, ask.request)))
-      close(true)
-    } catch (error) {
-      setState({ error })
-    }
-  }
-  return html`<dialog ref=${box} aria-labelledby="ask" onClose=${() => close(false)}><form onSubmit=${run}>
-    <h2 id="ask">${ask.title}</h2>
-    ${ask.text.filter(Boolean).map(text => html`<p>${text}</p>`)}
-    ${state.error && html`<p class="bad" role="alert">${state.error.message}</p>`}
-    <footer>
-      <button type="button" autofocus onClick=${() => box.current.close()}>Cancel</button>
-      <button class=${ask.danger ? "danger" : "primary"} disabled=${state.busy}>${ask.action}</button>
-    </footer>
-  </form></dialog>`
+// useRefusal returns why the operator cannot make a change, or nothing. Most changes need both permissions.
+export function useRefusal(needsData = true) {
+  const permissions = useCluster().cluster.data?.permissions
+  if (permissions && !permissions.changes) return "You do not have the permission Changes."
+  if (permissions && needsData && !permissions.data) return "You do not have the permission Data."
 }
 
-// useConfirm returns a function that opens a dialog, and the dialog.
-export function useConfirm(changed) {
-  const [ask, setAsk] = useState()
-  const close = done => {
-    setAsk(undefined)
-    if (done) changed?.()
-  }
-  return [setAsk, html`<${Confirm} ask=${ask} close=${close} />`]
+// Action is a button for a change. It is disabled without the permissions, or with a reason in unless.
+export function Action({ needsData, unless, disabled, ...button }) {
+  const reason = useRefusal(needsData) ?? unless
+  return html`<button ...${button} disabled=${disabled || !!reason} title=${reason || undefined} />`
 }
 
 // KindSelect is a field for the kind of actors.

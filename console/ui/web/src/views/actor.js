@@ -1,9 +1,10 @@
 import { html } from "htm/preact"
 import { useState } from "preact/hooks"
+import { useConfirm } from "../confirm.js"
 import { useCall, useCommits } from "../data.js"
 import { keyText, number, seconds, span, time } from "../format.js"
 import { link } from "../route.js"
-import { ActorName, Ago, Badge, Fact, Problem, Section, Table, Until, since, useConfirm, usePages } from "../parts.js"
+import { Action, ActorName, Ago, Badge, Fact, Problem, Section, Table, Until, since, usePages } from "../parts.js"
 import { Call } from "./call.js"
 import { tableOf } from "./deadletters.js"
 import { History } from "./history.js"
@@ -102,9 +103,11 @@ const passivate = (kind, key) => ({
   title: `Passivate ${keyText(key)}?`,
   text: [
     "The node removes the actor from memory once its queued calls finish. The next call activates it again.",
-    "Its persisted state, messages and timers are kept.",
+    "A handler that has passed its deadline is abandoned, and its message or workflow becomes a dead letter.",
+    "The persisted state, messages and timers are kept.",
   ],
   action: "Passivate",
+  keep: "Keep in memory",
   method: "PassivateActor",
   request: { kind, key },
   done: reply => `${keyText(key)} ${reply.wasInMemory ? "is being passivated" : "was not in memory"}.`,
@@ -184,7 +187,7 @@ export function Actor({ kind, name: key }) {
       ${isStuck(actor) && html`<${Badge} tone="bad">stuck<//>`}
       ${actor.locked && html`<${Badge} tone="warn">locked by a transaction<//>`}
       <div class="actions">
-        <button disabled=${!actor.inMemory} onClick=${() => ask(passivate(kind, key))}>Passivate</button>
+        <${Action} disabled=${!actor.inMemory} onClick=${() => ask(passivate(kind, key))}>Passivate<//>
       </div>
     </header>
     <${Problem} of=${got} what="Could not load the actor" />

@@ -1,9 +1,9 @@
 import { html } from "htm/preact"
 import { useState } from "preact/hooks"
-import { call } from "../api.js"
+import { change } from "../api.js"
 import { useCall } from "../data.js"
 import { go, link } from "../route.js"
-import { ActorName, Ago, Badge, Notice, Problem, Section, useCluster, usePages } from "../parts.js"
+import { Action, ActorName, Ago, Badge, Notice, Problem, Section, useCluster, usePages } from "../parts.js"
 import { Effect, changedNotice } from "./call.js"
 
 const tones = { waiting: "warn", approved: "good", refused: "bad" }
@@ -18,7 +18,7 @@ function Approval({ listed, decided }) {
     const reason = event.target.form.elements.reason.value
     setState({ effect, busy: true })
     try {
-      const { approval } = await call("DecideApproval", { id: listed.id, reason, ...decision })
+      const { approval } = await change("DecideApproval", { id: listed.id, reason, ...decision })
       setState({ effect: approval.effect, changed: approval.status === "waiting" })
       if (approval.status !== "waiting") say(`Call ${approval.status}.`)
     } catch (error) {
@@ -43,9 +43,9 @@ function Approval({ listed, decided }) {
       ${
         waits &&
         html`<label>Reason <input name="reason" maxlength="500" autocomplete="off" /></label>
-        <button type="button" disabled=${state.busy} onClick=${e => decide(e, { refuse: true })}>Refuse</button>
-        <button type="button" class="primary" disabled=${state.busy || !effect?.id}
-          onClick=${e => decide(e, { effectId: effect.id })}>Approve these changes</button>`
+        <${Action} type="button" disabled=${state.busy} onClick=${e => decide(e, { refuse: true })}>Refuse<//>
+        <${Action} type="button" class="primary" disabled=${state.busy || !effect?.id}
+          onClick=${e => decide(e, { effectId: effect.id })}>Approve these changes<//>`
       }
     </form>
   </article>`

@@ -1,9 +1,9 @@
 import { html } from "htm/preact"
 import { useState } from "preact/hooks"
-import { call } from "../api.js"
+import { call, change, patience } from "../api.js"
 import { useCall, useWatch } from "../data.js"
 import { time } from "../format.js"
-import { Badge, Notice, Problem, Section } from "../parts.js"
+import { Action, Badge, Notice, Problem, Section } from "../parts.js"
 
 // Effect shows the changes of a call. The node has written its text, in which only the lines of actors have no indent.
 export const Effect = ({ effect }) =>
@@ -57,7 +57,7 @@ function Form({ kind, name, methods, changed }) {
   const send = async request => {
     setState(old => ({ ...old, busy: true, error: undefined }))
     try {
-      const reply = await call("CallActor", request)
+      const reply = await (request.effectId ? change("CallActor", request) : call("CallActor", request, undefined, patience))
       setState({ request, reply })
       if (reply.isStored) changed()
     } catch (error) {
@@ -83,9 +83,10 @@ function Form({ kind, name, methods, changed }) {
     <div class="filter">
       <label class="grow">Request <textarea name="request" key=${method.name} rows="3" spellcheck=${false} readonly=${state.busy}
         defaultValue=${method.requestTemplate} /></label>
-      <button disabled=${state.busy}>${method.onlyReads ? "Call" : "Dry run"}</button>
-      ${method.onlyReads && html`<button name="watch" disabled=${state.busy}>Watch</button>`}
+      <${Action} disabled=${state.busy}>${method.onlyReads ? "Call" : "Dry run"}<//>
+      ${method.onlyReads && html`<${Action} name="watch" disabled=${state.busy}>Watch<//>`}
     </div>
+    ${state.busy && html`<p class="empty" role="status">Waiting for the handler …</p>`}
     ${state.error && html`<div role="alert"><${Notice} tone="bad">${state.error.message}<//></div>`}
     ${state.watched && html`<${Watch} key=${state.began} request=${state.watched} stop=${() => setState({})} />`}
     ${state.reply && html`<${Outcome} state=${state} send=${send} />`}

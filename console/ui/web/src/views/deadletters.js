@@ -1,21 +1,10 @@
 import { html } from "htm/preact"
-import { call } from "../api.js"
+import { change } from "../api.js"
+import { useConfirm } from "../confirm.js"
 import { useCall } from "../data.js"
-import { keyText, number, plural } from "../format.js"
+import { date, keyText, number, plural, split } from "../format.js"
 import { go, link } from "../route.js"
-import {
-  List,
-  ActorName,
-  Ago,
-  Badge,
-  KindSelect,
-  Notice,
-  Section,
-  Until,
-  useCluster,
-  useConfirm,
-  usePages,
-} from "../parts.js"
+import { Action, List, ActorName, Ago, Badge, KindSelect, Notice, Section, Until, Value, useCluster, usePages } from "../parts.js"
 
 const twice = "A handler may have run even though the sender got no response. In that case, the call takes effect twice."
 
@@ -24,52 +13,73 @@ const inPages = field => async (method, request) => {
   let sum = 0
   let pageToken
   do {
-    const reply = await call(method, { ...request, inPages: true, pageToken })
+    const reply = await change(method, { ...request, inPages: true, pageToken })
     sum += reply[field] ?? 0
     pageToken = reply.nextPageToken
   } while (pageToken)
   return { [field]: sum }
 }
 
-const resend = (selection, which, maybe) => ({
-  title: `Resend ${which}?`,
-  text: ["The cluster retries the calls immediately.", maybe && twice],
-  action: "Resend",
+// A choice has the selection of a request, and the letters that the page shows of it. name stands for it in titles, and short in
+// buttons. details describes it. With hasMore, it has letters on other pages.
+const resend = ({ selection, letters, name, short, details, hasMore }) => ({
+  title: `Resend ${name}?`,
+  text: [details, "The cluster retries immediately. A workflow resumes at its failed step.", (hasMore || letters.some(l => l.maybeExecuted)) && twice],
+  action: `Resend ${short}`,
+  keep: "Do not resend",
   method: "ResendDeadLetters",
-  call: inPages("resent"),
+  send: inPages("resent"),
   request: { selection },
+  isLimited: !selection.id,
   done: reply => `${plural(reply.resent ?? 0, "dead letter")} resent.`,
 })
 
-const discard = (selection, which) => ({
-  title: `Discard ${which}?`,
-  text: ["These calls will never be delivered. This cannot be undone."],
-  action: "Discard",
+const discard = ({ selection, letters, name, short, details, hasMore }) => ({
+  title: `Discard ${name}?`,
+  text: [
+    details,
+    (hasMore || letters.some(l => !l.isProcess)) && "A discarded message is never delivered.",
+    (hasMore || letters.some(l => l.isProcess)) && "A discarded workflow is cancelled, and its compensations do not run.",
+    "This cannot be undone.",
+  ],
+  action: `Discard ${short}`,
+  keep: "Keep",
   danger: true,
   method: "DiscardDeadLetters",
-  call: inPages("discarded"),
+  send: inPages("discarded"),
   request: { selection },
+  isLimited: !selection.id,
   done: reply => `${plural(reply.discarded ?? 0, "dead letter")} discarded.`,
 })
 
-const one = letter => `the ${letter.method} call to ${letter.toKind} ${keyText(letter.toKey) || "(hidden key)"}`
+const receiver = l => `${split(l.toKind)[1]} / ${keyText(l.toKey) || "(hidden key)"}`
 
-function Actions({ letter, ask }) {
-  const selection = { kind: letter.kind, key: letter.key, id: letter.id }
-  const reason = letter.key ? undefined : "You do not have permission to view keys."
+const Request = ({ of: l }) => l.request && html`<${Value} of=${l.request} missing="its type is unknown" />`
+
+function Actions({ letter: l, ask }) {
+  const short = l.isProcess ? "workflow" : "message"
+  const choice = {
+    selection: { kind: l.kind, key: l.key, id: l.id },
+    letters: [l],
+    name: `the ${short} ${l.method} (ID ${l.id}) ${l.isProcess ? "of" : "to"} ${receiver(l)}`,
+    short,
+    details: l.request && html`<${Request} of=${l} />`,
+  }
   return html`<span class="buttons">
-    <button disabled=${!letter.key} title=${reason}
-      onClick=${() => ask(resend(selection, one(letter), letter.maybeExecuted))}>Resend</button>
-    <button disabled=${!letter.key} title=${reason}
-      onClick=${() => ask(discard(selection, one(letter)))}>Discard</button>
+    <${Action} onClick=${() => ask(resend(choice))}>Resend<//>
+    <${Action} onClick=${() => ask(discard(choice))}>Discard<//>
   </span>`
 }
 
 const columns = ask => [
   {
+    title: "Stored by",
+    cell: l => html`<${ActorName} kind=${l.kind} actorKey=${l.key} short /><div class="detail">ID ${l.id}</div>`,
+  },
+  {
     title: "Call",
-    cell: l => html`<b>${l.method}</b> on <${ActorName} kind=${l.toKind} actorKey=${l.toKey} short />
-      <div class="detail">from <${ActorName} kind=${l.kind} actorKey=${l.key} short /></div>`,
+    style: "breaks",
+    cell: l => html`<b>${l.method}</b> ${l.isProcess ? html`<${Badge}>workflow<//>` : `to ${receiver(l)}`}<${Request} of=${l} />`,
   },
   {
     title: "Error",
@@ -102,30 +112,29 @@ const Method = ({ query, set }) => {
 export function DeadLetters({ query }) {
   const filter = { kind: query.kind, key: query.key, method: query.method }
   const [pageToken, pages] = usePages(JSON.stringify(filter))
-  const list = useCall("ListDeadLetters", { ...filter, pageSize: 100, pageToken, count: !query.method }, 10_000)
+  const list = useCall("ListDeadLetters", { ...filter, pageSize: 100, pageToken, count: !query.method, withRequests: true }, 10_000)
   const [ask, dialog] = useConfirm(list.refresh)
   const letters = list.data?.deadLetters ?? []
   const total = Number(list.data?.total ?? 0)
   const set = change => go(link(["dead-letters"], { ...query, ...change }))
-  const which = [
-    "all dead letters",
+  const hasMore = Boolean(pageToken || list.data?.nextPageToken)
+  const count = hasMore ? total : letters.length // 0 if it is unknown
+  const short = count ? plural(count, "dead letter") : "all dead letters"
+  const until = list.data?.listed
+  const name = [
+    short,
     query.method && `for ${query.method}`,
-    query.kind && (query.key ? `stored by ${query.kind} ${keyText(query.key)}` : `sent by ${query.kind} actors`),
+    query.kind && (query.key ? `stored by ${query.kind} ${keyText(query.key)}` : `stored by ${query.kind} actors`),
   ]
     .filter(Boolean)
     .join(" ")
+  const details = `${hasMore ? "That includes the other pages. " : ""}Dead letters from after ${date(until)} are left alone.`
+  const all = { selection: { ...filter, until }, letters, name, short, details, hasMore }
+  const tooOld = !until && "The node is too old to limit this to the listed dead letters."
   const actions =
     letters.length > 0 &&
-    html`
-    <button onClick=${() =>
-      ask(
-        resend(
-          filter,
-          which,
-          letters.some(l => l.maybeExecuted),
-        ),
-      )}>Resend all</button>
-    <button onClick=${() => ask(discard(filter, which))}>Discard all</button>`
+    html`<${Action} needsData=${false} unless=${tooOld} onClick=${() => ask(resend(all))}>Resend all<//>
+    <${Action} unless=${tooOld} onClick=${() => ask(discard(all))}>Discard all<//>`
   return html`${dialog}<${Section} id="dead" title="Dead letters" actions=${actions}
     note="Async messages whose handlers failed repeatedly. They may still be retried.">
     <div class="filter">
@@ -134,7 +143,7 @@ export function DeadLetters({ query }) {
     ${query.key && html`<p>Stored by <${ActorName} kind=${query.kind} actorKey=${query.key} /></p>`}
     ${
       letters.some(l => !l.key) &&
-      html`<${Notice}>You do not have permission to view keys, so only bulk actions are available.<//>`
+      html`<${Notice}>You do not have permission to view keys and requests.<//>`
     }
     <${List} of=${list} ...${tableOf(ask)} rows=${letters} empty="No dead letters." />
     ${pages(list.data?.nextPageToken)}

@@ -8,8 +8,9 @@ const types = ["MEMBER_JOINED", "MEMBER_LEFT", "LEADER_CHANGED", "SHARD_MOVED", 
 const tones = { PANIC: "bad", DEAD_LETTER: "warn", SUSPENDED: "warn", ABANDONED: "bad", MEMBER_LEFT: "warn" }
 
 const Subject = ({ event: { type, kind, key } }) => {
+  const seesKeys = useCluster().cluster.data?.permissions?.data
   if (!kind) return null
-  if (type === `${prefix}SHARD_MOVED`) return html`<${Kind} name=${kind} />: `
+  if (type === `${prefix}SHARD_MOVED` || (seesKeys && !key)) return html`<${Kind} name=${kind} />: `
   return html`<${ActorName} kind=${kind} actorKey=${key} short />: `
 }
 

@@ -1,7 +1,10 @@
 import { html } from "htm/preact"
+import { useState } from "preact/hooks"
 import { useCall } from "../data.js"
 import { number } from "../format.js"
-import { ActorName, Ago, Section, Table } from "../parts.js"
+import { link } from "../route.js"
+import { ActorName, Ago, Missing, Problem, Section, Table, useCluster } from "../parts.js"
+import { isProcess } from "./processes.js"
 import { hasFailing } from "./queues.js"
 
 const mostReasons = 8
@@ -26,14 +29,24 @@ function byReason(failures, length = 64) {
   return groups.length > mostReasons ? byReason(failures, length >> 1) : groups
 }
 
+// Actors names the first actor of a group. The others are behind a link to their workflows, or else behind a button.
+function Actors({ of: [first, ...rest] }) {
+  const kinds = useCluster().cluster.data?.kinds ?? []
+  const [isOpen, setOpen] = useState(false)
+  const name = key => html`<${ActorName} kind=${first.kind} actorKey=${key} short />`
+  const others = [...new Set(rest.map(m => m.key))].filter(key => key !== first.key)
+  const more = `and ${number(others.length)} more`
+  if (!others.length) return name(first.key)
+  if (isOpen) return [first.key, ...others].map(key => html`<div>${name(key)}</div>`)
+  if (!isProcess(kinds, first)) return html`${name(first.key)} <button onClick=${() => setOpen(true)}>${more}</button>`
+  const status = first.isStopped ? "STOPPED" : first.attempts && "FAILING"
+  return html`${name(first.key)} <a href=${link(["processes"], { kind: first.kind, status })}>${more}</a>`
+}
+
+const actorColumn = { title: "Actor", cell: all => html`<${Actors} of=${all} />` }
+
 const columns = [
-  {
-    title: "Actor",
-    cell: ([first, ...rest]) => {
-      const others = new Set(rest.map(m => m.key).filter(key => key !== first.key)).size
-      return html`<${ActorName} kind=${first.kind} actorKey=${first.key} short />${others > 0 && ` and ${number(others)} more`}`
-    },
-  },
+  actorColumn,
   { title: "Method", cell: ([first]) => first.method },
   { title: "Waiting", num: true, cell: all => number(all.reduce((n, m) => n + (m.count ?? 0) + (m.leftOut ?? 0), 0)) },
   { title: "First failure", wide: true, cell: ([first]) => html`<${Ago} time=${first.since} />` },
@@ -78,10 +91,33 @@ function Stalled({ rows }) {
   <//>`
 }
 
-// Failing shows what no node can serve, and what fails.
+const slowColumns = [
+  actorColumn,
+  { title: "Workflow", cell: ([first]) => first.method },
+  { title: "Step", style: "breaks", cell: ([first]) => html`<b>${first.step ?? "(hidden)"}</b>` },
+  { title: "Steps", num: true, cell: all => number(all.length) },
+  { title: "Started", cell: ([first]) => html`<${Ago} stored time=${first.since} />` },
+  { title: "Node", cell: ([first]) => first.node },
+]
+
+// Slow shows the steps that have run for long, with one row for those of a method that have similar names.
+function Slow({ steps }) {
+  if (!steps.length) return null
+  const note = "Running for more than a minute. A step that hangs ends with its timeout, and delays drains until then."
+  return html`<${Section} id="slow-steps" title="Slow workflow steps" note=${note}>
+    <${Table} label="Slow workflow steps" columns=${slowColumns} rows=${byMethodAndReason(steps.map(s => ({ ...s, error: s.step })))} />
+  <//>`
+}
+
+// Failing shows what no node can serve, what hangs, and what fails.
 export function Failing({ queues }) {
-  const reply = useCall("ListFailingMessages", {}, 15_000).data
-  return html`<${Unserved} rows=${reply?.unserved ?? []} />
+  const list = useCall("ListFailingMessages", {}, 15_000)
+  const reply = list.data
+  const known = useCluster().cluster.data?.missing ?? [] // the overview names these already
+  return html`<${Problem} of=${list} what="Could not look for failing work" />
+    <${Missing} nodes=${reply?.missing?.filter(node => !known.includes(node))} />
+    <${Slow} steps=${reply?.slowSteps ?? []} />
+    <${Unserved} rows=${reply?.unserved ?? []} />
     <${Stalled} rows=${reply?.stalled ?? []} />
     <${Stopped} messages=${reply?.messages ?? []} />
     <${Failed} messages=${reply?.messages ?? []} queues=${queues} />`

@@ -1,17 +1,37 @@
 import { html } from "htm/preact"
 import { useEffect } from "preact/hooks"
+import { useConfirm } from "../confirm.js"
 import { useCall } from "../data.js"
 import { bytes, compact, enumName, number, plural, seconds, span } from "../format.js"
 import { go, link } from "../route.js"
-import { Badge, Kind, KindSelect, Missing, Problem, Section, Table, since, useCluster, useConfirm } from "../parts.js"
+import { Action, ActorName, Badge, Kind, KindSelect, Missing, Problem, Section, Table, since, useCluster } from "../parts.js"
 import { Overload, OverloadBadge } from "./overload.js"
 
 const tones = { JOINING: "warn", DRAINING: "warn", UNREACHABLE: "bad" }
 
+// drained has the sessions that this page has drained. Such a node may stop before it shows that.
+const drained = new Set()
+export const wasDrained = m => drained.has(m.session) || m.state === "MEMBER_STATE_DRAINING"
+
+// Handoff says what the drain of a node waits for, or the move of its shards. It is empty if neither waits.
+export function Handoff({ member: { state, load } }) {
+  const isDraining = state === "MEMBER_STATE_DRAINING"
+  if (!load?.awaitedSteps) {
+    return isDraining && load && `It still has ${plural(load.shards ?? 0, "shard")} and ${plural(load.running ?? 0, "running handler")}.`
+  }
+  const { count, longest: s, longestTime } = load.awaitedSteps
+  return html`${isDraining ? "The drain" : "The move of its shards"} waits for the step <b>${s.step ?? "(hidden)"}</b> of ${s.method} on${" "}
+    <${ActorName} kind=${s.kind} actorKey=${s.key} short />, running for ${span(seconds(longestTime))}
+    ${count > 1 && `, and for ${plural(count - 1, "other step")}`}.`
+}
+
 function State({ member: m }) {
+  const { error, data } = useCluster().cluster
+  if (error) return html`<${Badge}>${m.name === data.answeredBy && wasDrained(m) ? "drained" : "unknown"}<//>`
   const state = m.state?.replace("MEMBER_STATE_", "")
   return html`<${Badge} tone=${m.load ? (tones[state] ?? "good") : "bad"}>${m.load ? enumName(state) : "not responding"}<//>
     <${OverloadBadge} member=${m} />
+    <div class="detail"><${Handoff} member=${m} /></div>
     ${m.reason && html`<div class="detail">${m.reason}</div>`}
     ${(m.load?.unreachable ?? []).map(
       peer => html`<div class="detail bad">
@@ -33,7 +53,9 @@ const columns = drain => [
     by: m => m.name,
     cell: m => html`<b>${m.name}</b>
       ${m.leader && html` <${Badge}>leader<//>`}${m.clientOnly && html` <${Badge}>client<//>`}
-      <div class="detail">${m.address}${m.gateway && ` · gateway ${m.gateway}`}${m.version && ` · version ${m.version}`}</div>`,
+      ${[m.address, m.gateway && `gateway ${m.gateway}`, m.version && `version ${m.version}`].map(
+        text => text && html`<div class="detail">${text}</div>`,
+      )}`,
   },
   { title: "State", cell: m => html`<${State} member=${m} />`, style: "breaks" },
   load("Shards", number, "shards"),
@@ -50,30 +72,34 @@ const columns = drain => [
     by: m => since(m.load?.started),
     cell: m => (m.load?.started ? span(since(m.load.started)) : "–"),
   },
-  { title: "Version", wide: true, cell: m => m.version || "–" },
   {
     title: "Actions",
     silent: true,
-    cell: m => html`<button disabled=${m.state === "MEMBER_STATE_DRAINING"} aria-label=${`Drain ${m.name}`}
-      onClick=${() => drain(m)}>Drain</button>`,
+    cell: m => html`<${Action} needsData=${false} disabled=${m.state === "MEMBER_STATE_DRAINING"} aria-label=${`Drain ${m.name}`}
+      onClick=${() => drain(m)}>Drain<//>`,
   },
 ]
 
-function question(member, members) {
+function question(member, { members, answeredBy }) {
   const hosts = members.filter(m => m !== member && !m.clientOnly && m.state === "MEMBER_STATE_ACTIVE")
   return {
     title: `Drain ${member.name}?`,
     text: [
       `The node hands off ${plural(member.load?.shards ?? 0, "shard")} to other nodes, and then stops.`,
       !member.clientOnly && !hosts.length && "No other node is active, so no node will be left to host the actors.",
+      "Running workflow steps delay that for up to 5 minutes. They are then cancelled, and run again on another node.",
+      member.name === answeredBy && html`<b class="bad">This node serves this page, so you will need the dashboard of another node.</b>`,
       "This cannot be undone. Start the node again to bring it back.",
     ],
     action: `Drain ${member.name}`,
+    keep: "Keep running",
     danger: true,
     method: "DrainNode",
     request: { node: member.session },
-    done: reply =>
-      `${member.name} ${reply.wasDraining ? "is already draining" : "has started draining"}.`,
+    done: reply => {
+      drained.add(member.session)
+      return `${member.name} ${reply.wasDraining ? "is already draining" : "has started draining"}.`
+    },
   }
 }
 
@@ -156,7 +182,7 @@ export function Nodes({ query }) {
   return html`${dialog}
     <${Section} id="nodes" title="Nodes">
       <${Missing} nodes=${missing} />
-      <${Table} label="Nodes" columns=${columns(m => ask(question(m, members)))} rows=${cluster.data && members}
+      <${Table} label="Nodes" columns=${columns(m => ask(question(m, cluster.data)))} rows=${cluster.data && members}
         id=${m => m.session} empty="The cluster has no members." />
     <//>
     <${Overload} members=${members} />

@@ -9,6 +9,7 @@ import { EventList } from "./events.js"
 import { Failing } from "./failing.js"
 import { BusiestHomes } from "./homes.js"
 import { methodColumns } from "./methods.js"
+import { Handoff } from "./nodes.js"
 import { OverloadProblem, overloadOf } from "./overload.js"
 import { UrgentQueues } from "./queues.js"
 
@@ -41,7 +42,9 @@ function problems({ members = [], missing = [] }) {
     if (m.state === "MEMBER_STATE_UNREACHABLE") {
       list.push(html`Most nodes cannot reach <b>${m.name}</b>, so it hosts no actors. ${m.reason}`)
     }
-    if (m.state === "MEMBER_STATE_DRAINING") list.push(html`<b>${m.name}</b> is draining: it hands off its actors and then stops.`)
+    if (m.state === "MEMBER_STATE_DRAINING") {
+      list.push(html`<b>${m.name}</b> is draining: it hands off its actors and then stops. <${Handoff} member=${m} />`)
+    }
     for (const peer of m.load?.unreachable ?? []) {
       list.push(html`<b>${m.name}</b> cannot reach <b>${peer.name}</b> for ${span(since(peer.since))}: ${peer.error}`)
     }

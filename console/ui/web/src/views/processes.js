@@ -1,36 +1,42 @@
 import { html } from "htm/preact"
-import { call } from "../api.js"
+import { useRef } from "preact/hooks"
+import { call, clusterNow } from "../api.js"
 import { useCall } from "../data.js"
-import { keyText, number, plural, split } from "../format.js"
+import { keyText, number, plural, span, split } from "../format.js"
 import { go, link } from "../route.js"
-import { ActorName, Ago, Badge, KindSelect, List, Section, Until, useCluster, usePages } from "../parts.js"
+import { Action, ActorName, Ago, Badge, KindSelect, List, Section, Until, since, useCluster, usePages } from "../parts.js"
 import { queueStatus } from "./queues.js"
 
+// changes has the name of each button on the page, that of its dialog's other button, and the effect.
 const changes = {
-  RETRY: ["Retry now", "The workflow resumes at the failed step."],
-  ALLOW_STEPS: ["Allow new steps", "The workflow runs all steps that were added at points it has already passed, so they run late. If it stopped before its compensations, it skips those missing from its code."],
-  SKIP_WAIT: ["Skip wait", "The workflow's next wait ends as if it had timed out."],
-  COMPENSATE: ["Cancel and compensate", "The workflow starts no new attempts, and ends when its compensations have run."],
-  CANCEL: ["Cancel", "The workflow stops without running its compensations. A running step may already have taken effect."],
+  RETRY: ["Retry now", "Do not retry", "The workflow resumes at the failed step."],
+  ALLOW_STEPS: ["Allow new steps", "Keep stopped", "The workflow runs all steps that were added at points it has already passed, so they run late. If it stopped before its compensations, it skips those missing from its code."],
+  SKIP_WAIT: ["Skip wait", "Keep waiting", "The workflow's next wait ends as if it had timed out."],
+  COMPENSATE: ["Cancel and compensate", "Keep workflow", "The workflow starts no new attempts, and ends when its compensations have run."],
+  CANCEL: ["Cancel without compensation", "Keep workflow", "The workflow ends for good, and its compensations do not run. A running step may already have taken effect."],
 }
 
 const change = ({ kind, key, id, method }, to) => {
-  const [action, effect] = changes[to]
+  const [action, keep, effect] = changes[to]
   return {
-    title: `${action}: workflow ${method} of ${keyText(key)}?`,
+    title: `${action}: workflow ${method} (ID ${id}) of ${keyText(key)}?`,
     text: [effect],
     action,
+    keep,
     danger: to === "CANCEL" || to === "COMPENSATE",
     method: "ChangeProcess",
     request: { kind, key, id, change: `PROCESS_CHANGE_${to}` },
+    once: JSON.stringify(["process", kind, key, id, to]),
     done: reply => (reply.found ? `${action}: done.` : `Workflow ${method} has already ended.`),
   }
 }
 
+const isAhead = time => since(time, clusterNow) < 0
+
 export function ProcessActions({ of: p, ask }) {
   if (!p || p.ended) return html`<span></span>`
   const possible = {
-    RETRY: p.nextRun || p.status === "STATUS_FAILING" || p.status === "STATUS_DEAD",
+    RETRY: p.status === "STATUS_DEAD" || isAhead(p.nextRun) || p.steps?.some(s => s.nextAttempt),
     ALLOW_STEPS: p.canAllowSteps,
     SKIP_WAIT: p.canSkipWait,
     COMPENSATE: !p.cancelled,
@@ -39,7 +45,7 @@ export function ProcessActions({ of: p, ask }) {
   return html`<span class="buttons">
     ${Object.keys(changes)
       .filter(to => possible[to])
-      .map(to => html`<button onClick=${() => ask(change(p, to))}>${changes[to][0]}</button>`)}
+      .map(to => html`<${Action} onClick=${() => ask(change(p, to))}>${changes[to][0]}<//>`)}
   </span>`
 }
 
@@ -65,12 +71,20 @@ const statuses = {
 // word returns the value of an enum without its first word.
 export const word = (value = "") => `${value}`.replace(/^\w+?_/, "")
 
+// slowAfter is the time in seconds after which a running step is marked, as in the overview.
+const slowAfter = 60
+
+const runTime = step => (word(step.status) === "RUNNING" ? since(step.began, clusterNow) : 0)
+
 export function ProcessNow({ of: p }) {
   const [tone, text] = statuses[word(p.status)] ?? ["", p.status]
-  return html`<${Badge} tone=${tone}>${text}<//>
+  const longest = Math.max(0, ...(p.steps ?? []).map(runTime))
+  const isSlow = p.status === "STATUS_RUNNING" && longest > slowAfter
+  return html`<${Badge} tone=${isSlow ? "warn" : tone}>${text}<//>
+    ${isSlow && ` in one step for ${span(longest)}`}
     ${p.heldBy && ` Its queue is ${queueStatus(p.heldBy)}.`}
     ${p.ended && html` <${Ago} stored time=${p.ended} />${p.error && ` with an error: ${p.error}`}`}
-    ${p.status === "STATUS_STOPPED" ? ` ${p.error ?? ""}` : p.attempts > 0 && html` ${number(p.attempts)} × ${p.error}${p.nextRun && html`, next run <${Until} time=${p.nextRun} />`}`}`
+    ${p.status === "STATUS_STOPPED" ? ` ${p.error ?? ""}` : p.attempts > 0 && html` ${number(p.attempts)} × ${p.error}${isAhead(p.nextRun) && html`, next run <${Until} time=${p.nextRun} />`}`}`
 }
 
 function stepText(s) {
@@ -163,10 +177,24 @@ const filters = [
     .map(([name, [, text]]) => (name === "QUEUED" ? ["QUEUED,HELD", "queued or held"] : [name, text])),
 ]
 
-export function Processes({ query: { kind, status = "" } }) {
-  const { cluster } = useCluster()
-  const kinds = cluster.data?.kinds ?? []
-  kind ??= (kinds.find(k => k.hasProcesses) ?? kinds[0])?.name
+// isProcess reports whether the method of a failure or a step is a process.
+export const isProcess = (kinds, { kind, method }) => kinds.some(k => k.name === kind && k.processes?.includes(method))
+
+// Processes opens on a kind whose processes have trouble, and otherwise on the first one with processes. It then stays there.
+export function Processes({ query }) {
+  const kinds = useCluster().cluster.data?.kinds
+  const first = useRef()
+  const isChosen = Boolean(query.kind || first.current)
+  const trouble = useCall(async (request, signal) => (request.isChosen ? {} : call("ListFailingMessages", {}, signal)), { isChosen }, 60_000)
+  if (!isChosen && kinds && (trouble.data || trouble.error)) {
+    const { messages = [], slowSteps = [] } = trouble.data ?? {}
+    const urgent = [...messages, ...slowSteps].find(work => isProcess(kinds, work))
+    first.current = urgent?.kind ?? (kinds.find(k => k.hasProcesses) ?? kinds[0]).name
+  }
+  return html`<${OfKind} kind=${query.kind ?? first.current} status=${query.status ?? ""} />`
+}
+
+function OfKind({ kind, status }) {
   const show = other => go(link(["processes"], { kind, status, ...other }))
   const selects = html`<${KindSelect} value=${kind} all="" change=${kind => show({ kind })} />
     <label>Status <select value=${status} onChange=${e => show({ status: e.target.value })}>

@@ -1,45 +1,60 @@
 import { html } from "htm/preact"
+import { useConfirm } from "../confirm.js"
 import { useCall } from "../data.js"
 import { enumName, keyText, number, plural, rate, seconds, span } from "../format.js"
 import { go, link } from "../route.js"
-import { ActorName, Badge, Kind, KindSelect, List, Section, Table, useConfirm } from "../parts.js"
+import { Action, ActorName, Badge, Kind, KindSelect, List, Section, Table } from "../parts.js"
 
+// changes has the name of each button in a row, the names of the two buttons in its dialog, and the effect.
 const changes = {
-  RETRY: ["Retry", "The first failing element is retried as soon as the rate limit allows."],
-  SKIP: ["Skip", "The first failing element becomes a non-blocking dead letter. Later elements overtake it."],
-  PAUSE: ["Pause", "No new runs start. Runs in progress continue, and the queue still accepts elements."],
-  RESUME: ["Resume", "The queue starts processing again."],
-  CLEAR: ["Clear", "All waiting elements are deleted. Started workflows and dead letters are kept. This cannot be undone."],
+  RETRY: ["Retry", "Retry element", "Do not retry", "The first failing element is retried as soon as the rate limit allows."],
+  SKIP: ["Skip", "Skip element", "Keep element", "The first failing element becomes a non-blocking dead letter. Later elements overtake it."],
+  PAUSE: ["Pause", "Pause queue", "Keep running", "No new runs start. Runs in progress continue, and the queue still accepts elements."],
+  RESUME: ["Resume", "Resume queue", "Keep paused", "The queue starts processing again."],
 }
 
 function change(queue, to) {
-  const [action, effect] = changes[to]
+  const [verb, action, keep, effect] = changes[to]
   const { kind, key, method } = queue
   // The change is only for the element that the operator has seen.
   const element = to === "RETRY" || to === "SKIP" ? queue.failingElement : undefined
   return {
-    title: `${action}: ${element ? `element ${element} of ` : ""}the queue ${method} of ${keyText(key)}?`,
+    title: `${verb}: ${element ? `element ${element} of ` : ""}the queue ${method} of ${keyText(key)}?`,
     text: [effect, `The queue has ${plural(queue.length ?? 0, "element")}.`, element && queue.error],
     action,
-    danger: to === "CLEAR" || to === "SKIP",
+    keep,
+    danger: to === "SKIP",
     method: "ChangeQueue",
     request: { kind, key, method, element, change: `QUEUE_CHANGE_${to}` },
-    done: reply => (reply.changed ? `${action}: done.` : "Nothing was done because the queue changed in the meantime."),
+    once: element && JSON.stringify(["queue", kind, key, method, element, to]),
+    done: reply => (reply.changed ? `${verb}: done.` : "Nothing was done because the queue changed in the meantime."),
   }
 }
 
-// waiting returns the number of the elements that have not started.
-const waiting = q => Number(q.length ?? 0) - Number(q.started ?? 0)
+const clear = ({ kind, key, method, waiting }) => ({
+  title: `Clear: the queue ${method} of ${keyText(key)}?`,
+  text: [
+    `This deletes the ${plural(waiting.count, "waiting element")} that the page has shown, and cannot be undone.`,
+    "Later elements, started workflows and dead letters are kept.",
+  ],
+  action: `Delete ${plural(waiting.count, "element")}`,
+  keep: "Keep elements",
+  danger: true,
+  method: "ChangeQueue",
+  request: { kind, key, method, shown: waiting, change: "QUEUE_CHANGE_CLEAR" },
+  once: JSON.stringify(["queue", kind, key, method]),
+  done: reply => `${plural(reply.deleted ?? 0, "element")} deleted.`,
+})
 
 function Actions({ queue: q, ask }) {
-  const possible = { RETRY: q.failingElement, SKIP: q.failingElement, PAUSE: !q.paused, RESUME: q.paused, CLEAR: waiting(q) > 0 }
+  const possible = { RETRY: q.failingElement, SKIP: q.failingElement, PAUSE: !q.paused, RESUME: q.paused }
+  const hasWaiting = Number(q.waiting ? (q.waiting.count ?? 0) : (q.length ?? 0) - (q.started ?? 0)) > 0
+  const tooOld = !q.waiting && `${q.node} is too old to delete only the shown elements. Use cajun queues clear --yes.`
   return html`<span class="buttons">
     ${Object.keys(changes)
       .filter(to => possible[to])
-      .map(
-        to => html`<button key=${to} disabled=${!q.key} title=${q.key ? undefined : "You do not have permission to view keys."}
-          onClick=${() => ask(change(q, to))}>${changes[to][0]}</button>`,
-      )}
+      .map(to => html`<${Action} key=${to} onClick=${() => ask(change(q, to))}>${changes[to][0]}<//>`)}
+    ${hasWaiting && html`<${Action} unless=${tooOld} onClick=${() => ask(clear(q))}>Clear<//>`}
   </span>`
 }
 

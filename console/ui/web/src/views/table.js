@@ -1,8 +1,8 @@
 import { html } from "htm/preact"
-import { useState } from "preact/hooks"
-import { call } from "../api.js"
+import { useRef, useState } from "preact/hooks"
+import { call, patience } from "../api.js"
 import { useCall } from "../data.js"
-import { keyText, number, split } from "../format.js"
+import { keyText, number, split, time } from "../format.js"
 import { actorLink, go, link } from "../route.js"
 import { KindSelect, Notice, Section, useCluster } from "../parts.js"
 
@@ -10,14 +10,16 @@ const pageSize = 100
 const allRows = 100_000
 const longestCell = 300 // characters
 
-function Filter({ query, set }) {
+const readTable = (request, signal) => call("ReadTable", request, signal, patience)
+
+function Filter({ query, field, apply }) {
   const submit = event => {
     event.preventDefault()
-    set({ where: event.target.elements.where.value.trim() })
+    apply()
   }
   return html`<form class="filter" onSubmit=${submit}>
     <${KindSelect} value=${query.kind} all="" change=${kind => go(link(["tables"], { kind }))} />
-    <label class="grow">Where <input name="where" type="search" key=${query.kind + query.where} defaultValue=${query.where ?? ""}
+    <label class="grow">Where <input ref=${field} name="where" type="search" key=${query.kind + query.where} defaultValue=${query.where ?? ""}
       placeholder="cents > 100 and owner like 'Mei%'" autocomplete="off" spellcheck=${false} /></label>
     <button>Filter</button>
   </form>`
@@ -42,6 +44,7 @@ function Rows({ reply: { columns, rows = [], total = 0 }, query, set }) {
   const page = Number(query.page ?? 0)
   if (!Number(total)) return html`<p class="empty">No matching actors.</p>`
   if (!rows.length && !page) return html`<${Notice}>You do not have permission to view actor data.<//>`
+  if (!rows.length) return html`<p class="empty">This page is past the end. <button onClick=${() => set({})}>First page</button></p>`
   const last = page * pageSize + rows.length
   return html`<div class="scroll" tabindex="0" role="group" aria-label="States"><table role="table" aria-label="States">
     <thead><tr role="row">${columns.map(c => html`<${Head} column=${c} query=${query} set=${set} />`)}</tr></thead>
@@ -57,13 +60,14 @@ function Rows({ reply: { columns, rows = [], total = 0 }, query, set }) {
   </nav>`
 }
 
-function Download({ request }) {
+// Download gets the rows for the condition in the field, which apply returns.
+function Download({ request, apply }) {
   const { say } = useCluster()
   const [busy, setBusy] = useState(false)
   const download = async () => {
     setBusy(true)
     try {
-      const { csv, total } = await call("ReadTable", { ...request, limit: allRows, csv: true })
+      const { csv, total } = await readTable({ ...request, where: apply(), limit: allRows, csv: true })
       if (total > allRows) throw new Error(`Downloads are limited to ${number(allRows)} rows. Add a filter, or use SQL.`)
       // With the mark at the beginning, spreadsheets read UTF-8.
       const href = URL.createObjectURL(new Blob(["\uFEFF", csv], { type: "text/csv" }))
@@ -80,10 +84,18 @@ function Download({ request }) {
 // KindTable asks seldom, because each request can read all actors of the kind.
 function KindTable({ query, set }) {
   const request = { kind: query.kind, where: query.where, orderBy: query.sort, descending: !!query.down }
-  const table = useCall("ReadTable", { ...request, offset: (query.page ?? 0) * pageSize, limit: pageSize }, 300_000)
-  const actions = html`<button onClick=${table.refresh}>Refresh</button>${table.data?.rows && html`<${Download} request=${request} />`}`
-  return html`<${Section} id="table" title="Actor state" actions=${actions}>
-    <${Filter} query=${query} set=${set} />
+  const table = useCall(readTable, { ...request, offset: (query.page ?? 0) * pageSize, limit: pageSize }, 300_000)
+  const field = useRef()
+  const apply = () => {
+    const where = field.current.value.trim()
+    const isShown = where === (query.where ?? "") && !query.page
+    if (isShown) table.refresh()
+    else set({ where })
+    return where
+  }
+  const actions = html`<button onClick=${table.refresh}>Refresh</button><${Download} request=${request} apply=${apply} />`
+  return html`<${Section} id="table" title="Actor state" note=${table.data && `As of ${time(table.time)}`} actions=${actions}>
+    <${Filter} query=${query} field=${field} apply=${apply} />
     ${table.error && html`<${Notice} tone="bad">${table.error.message}<//>`}
     ${table.data && html`<${Rows} reply=${table.data} query=${query} set=${set} />`}
     ${!table.data && !table.error && html`<p class="empty" aria-busy="true">Loading …</p>`}
@@ -92,7 +104,7 @@ function KindTable({ query, set }) {
 
 export function Tables({ query }) {
   const { cluster } = useCluster()
-  const kind = query.kind ?? cluster.data?.kinds?.find(k => !k.name.startsWith("cajun."))?.name
+  const kind = query.kind ?? cluster.data?.kinds?.[0]?.name
   const set = change => go(link(["tables"], { ...query, kind, page: "", ...change }))
   if (kind) return html`<${KindTable} query=${{ ...query, kind }} set=${set} />`
   return html`<${Section} id="table" title="Actor state"><p class="empty">The cluster has no actor types yet.</p><//>`

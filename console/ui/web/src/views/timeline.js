@@ -1,15 +1,10 @@
 import { html } from "htm/preact"
 import { clusterNow } from "../api.js"
+import { useConfirm } from "../confirm.js"
 import { useCall, useCommits } from "../data.js"
 import { date, keyText, plural, span, split } from "../format.js"
-import { ActorName, Ago, Fact, Problem, Section, Table, useConfirm, usePages } from "../parts.js"
+import { ActorName, Ago, Fact, Problem, Section, Table, Value, usePages } from "../parts.js"
 import { ProcessActions, ProcessNow, StepNow, timelineLink, word } from "./processes.js"
-
-// Value shows a request or a result as text.
-const Value = ({ of: v }) =>
-  v.json
-    ? html`<code class="value" tabindex="0">${v.json}${v.isCut && "…"}</code>`
-    : html`<div class="quiet">${plural(v.size, "byte")}, not shown because ${v.isCut ? "it is too large" : "it may contain redacted fields"}</div>`
 
 const tones = { FAILING: "bad", FAILED: "bad", NOT_NEEDED: "quiet", UNFINISHED: "quiet" }
 
