@@ -14,6 +14,18 @@ import (
 // oldViewsID is the ID of the functions that all views of v0.3.0 share.
 const oldViewsID = "v1"
 
+// hasCurrentShared is false if a node of v0.6.0 or before was the last to write the functions that copies share. Those patch no row.
+// They work with the functions of a copy of any release, and so do the present ones.
+const hasCurrentShared = `exists (select from pg_proc where oid = to_regproc('{schema}._copy_on_actor_rows') and strpos(prosrc, 'has_statement_triggers') > 0)
+  and exists (select from pg_proc where oid = to_regproc('{schema}._copy_on_states') and strpos(prosrc, 'from earlier') > 0)`
+
+// lacksEarlierRows is true for the row of pg_trigger with which v0.6.0 follows the updates of states in rows.
+const lacksEarlierRows = `(tgname = '_copies_update' and tgoldtable is null)`
+
+// dropOldTrigger returns the statement that drops that trigger.
+const dropOldTrigger = `select 'drop trigger _copies_update on {schema}.actor_rows' from pg_trigger
+where tgrelid = '{schema}.actor_rows'::regclass and ` + lacksEarlierRows
+
 // isOld reports whether a view is from v0.3.0. Its query does not tell the numbers of its fields.
 func (r relation) isOld() bool { return r.origin.Numbers == nil }
 

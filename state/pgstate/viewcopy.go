@@ -53,21 +53,21 @@ const fingerprint = `(select md5(concat((pg_identify_object('pg_class'::regclass
 from {schema}._copy_table(l.id) own (oid))`
 
 // isCurrent is storedCopy.IsCurrent for the copy l.
-const isCurrent = `to_regproc('{schema}._copy_' || l.id || '_decode') is not null
-  and exists (select from pg_proc where oid = to_regproc('{schema}._copy_on_actor_rows') and strpos(prosrc, 'has_statement_triggers') > 0)
+const isCurrent = `to_regprocedure('{schema}._copy_' || l.id || '_reads(regclass)') is not null
+  and to_regclass('{schema}._copy_' || l.id || '_behind') is not null and ` + hasCurrentShared + `
   and (l.number <> 0 or 3 = (select count(*) from pg_trigger where tgrelid = to_regclass('{schema}.actor_rows')
-    and tgname in ('_copies_insert', '_copies_update', '_copies_delete') and tgenabled = 'O'))`
+    and tgname in ('_copies_insert', '_copies_update', '_copies_delete') and tgenabled = 'O' and not ` + lacksEarlierRows + `))`
 
 const findCopies = `select kind, number, definition, shown, columns,
   coalesce(o.identity, ''), coalesce(o.schema, ''), fingerprint = ` + fingerprint + `, ` + isCurrent + `, wishes
-from {schema}._copy_list l, pg_identify_object('pg_class'::regclass, {schema}._copy_table(id), 0) o order by id`
+from {schema}._copy_list l, pg_identify_object('pg_class'::regclass, {schema}._copy_table(id), 0) o`
 
-// readCopies sets copies and hasCopyList.
-func (c *catalog) readCopies(ctx context.Context, tx pgx.Tx) error {
+// readCopies sets hasCopyList, and sets copies to those that meet a condition.
+func (c *catalog) readCopies(ctx context.Context, tx pgx.Tx, condition string, args ...any) error {
 	const exists = "select to_regclass('{schema}._copy_list') is not null and to_regproc('{schema}._copy_table') is not null"
 	err := tx.QueryRow(ctx, inSchema(c.Store, exists)).Scan(&c.hasCopyList)
 	if err == nil && c.hasCopyList {
-		c.copies, err = collect(ctx, tx, pgx.RowToStructByPos[storedCopy], inSchema(c.Store, findCopies))
+		c.copies, err = collect(ctx, tx, pgx.RowToStructByPos[storedCopy], inSchema(c.Store, findCopies+" where "+condition+" order by id"), args...)
 	}
 	return err
 }
@@ -75,7 +75,7 @@ func (c *catalog) readCopies(ctx context.Context, tx pgx.Tx) error {
 // copyOf returns the copy of a table.
 func (c *catalog) copyOf(t state.Table) (stored storedCopy, exists bool) {
 	of := view.CopyFor(t)
-	if at := slices.IndexFunc(c.copies, func(s storedCopy) bool { return s.ID() == of.ID() }); at >= 0 {
+	if at := slices.IndexFunc(c.copies, func(s storedCopy) bool { return s.Is(of) }); at >= 0 {
 		return c.copies[at], true
 	}
 	return storedCopy{CopyOf: of}, false
@@ -119,20 +119,20 @@ var errUnfinished = errors.New("a table of sql_copy is not complete yet")
 func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Table) (failures []error) {
 	const text = "the table of sql_copy is not up to date; the actors work, and the node tries again"
 	v.copies = nil
+	wanted := 0
+	for _, t := range tables {
+		if t.HasCopy {
+			wanted++
+		}
+	}
+	hasChanged := false
 	for _, t := range tables {
 		v.warnIfDropped(c, t)
-		var err error
-		for n := 0; n < 2 && err == nil && c.planCopy(t) != nil; n++ { // first the table, and then the views
-			err = v.changeCopies(ctx, c, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
-				if change := c.planCopy(t); change != nil {
-					return change(ctx, tx)
-				}
-				return nil
-			})
-		}
-		if stored, exists := c.copyOf(t); exists {
+		now, err := v.updateCopy(ctx, c, t)
+		hasChanged = hasChanged || now != c
+		if stored, exists := now.copyOf(t); exists {
 			v.copies = append(v.copies, stored)
-			isDone, failure := v.fill(ctx, stored, t.HasCopy, v.pause/time.Duration(len(c.copies)))
+			isDone, failure := v.fill(ctx, stored, t.HasCopy, v.pause/time.Duration(max(1, wanted, len(c.copies))))
 			err = errors.Join(err, failure)
 			if !isDone && failure == nil {
 				failures = append(failures, errUnfinished)
@@ -145,7 +145,13 @@ func (v *views) checkCopies(ctx context.Context, c *catalog, tables []state.Tabl
 		}
 		failures = append(failures, v.warn(ctx, stall.SQLCopy, nameInLog(t), text, err))
 	}
-	err := v.dropUnwanted(ctx, c, tables)
+	var err error
+	if hasChanged {
+		c, err = v.read(ctx)
+	}
+	if err == nil {
+		err = v.dropUnwanted(ctx, c, tables)
+	}
 	return append(failures, v.warn(ctx, stall.SQLCopy, "unused", "an unused table of sql_copy is not dropped; the node tries again", err))
 }
 
@@ -162,22 +168,39 @@ func (v *views) warnIfDropped(c *catalog, t state.Table) {
 	}
 }
 
-// changeCopies calls inTurn, and then reads c again.
-func (v *views) changeCopies(ctx context.Context, c *catalog, do func(context.Context, pgx.Tx, *catalog) error) error {
-	if err := v.inTurn(ctx, do); err != nil {
-		return err
-	}
-	now, err := v.read(ctx)
-	if err != nil {
-		return err
-	}
-	for _, old := range c.copies {
-		if old.Table != "" && !slices.ContainsFunc(now.copies, func(s storedCopy) bool { return s.ID() == old.ID() }) {
-			v.log.Info("the table of sql_copy is dropped, or emptied if other objects depend on it", "kind", string(old.Kind), "table", old.Table)
+// updateCopy makes the changes of planCopy. If there were any, it returns the part of the catalog for the table, and else c.
+func (v *views) updateCopy(ctx context.Context, c *catalog, t state.Table) (*catalog, error) {
+	for range 2 { // first the table, and then the views
+		if c.planCopy(t) == nil {
+			break
 		}
+		var now *catalog
+		err := v.inTurn(ctx, partOf(c, t), func(ctx context.Context, tx pgx.Tx, part *catalog) (err error) {
+			if change := part.planCopy(t); change != nil {
+				err = change(ctx, tx)
+			}
+			if err == nil {
+				now, err = partOf(part, t)(ctx, tx)
+			}
+			return err
+		})
+		if err != nil {
+			return c, err
+		}
+		if _, exists := now.copyOf(t); !exists {
+			old, _ := c.copyOf(t)
+			v.noteDropped(old)
+		}
+		c = now
 	}
-	*c = *now
-	return nil
+	return c, nil
+}
+
+// noteDropped logs that a copy is gone.
+func (v *views) noteDropped(old storedCopy) {
+	if old.Table != "" {
+		v.log.Info("the table of sql_copy is dropped, or emptied if other objects depend on it", "kind", string(old.Kind), "table", old.Table)
+	}
 }
 
 // copyGrace is how long a copy stays that no node wants. So a restart during an update does not drop the indexes of administrators.
@@ -193,23 +216,43 @@ type wish struct {
 func (v *views) dropUnwanted(ctx context.Context, c *catalog, tables []state.Table) (err error) {
 	earlier := v.wishes
 	v.wishes = make(map[string]wish)
+	remaining := len(c.copies)
 	for _, stored := range c.copies {
 		if !slices.ContainsFunc(tables, func(t state.Table) bool { return t.Kind == string(stored.Kind) }) ||
-			slices.ContainsFunc(tables, func(t state.Table) bool { return t.HasCopy && view.CopyFor(t).ID() == stored.ID() }) {
+			slices.ContainsFunc(tables, func(t state.Table) bool { return t.HasCopy && stored.Is(view.CopyFor(t)) }) {
 			continue
 		}
 		w, isKnown := earlier[stored.ID()]
 		if !isKnown || w.count != stored.Wishes {
 			w = wish{stored.Wishes, time.Now()}
 		} else if time.Since(w.since) >= v.grace {
-			err = errors.Join(err, v.changeCopies(ctx, c, func(ctx context.Context, tx pgx.Tx, c *catalog) error { return c.dropCopy(ctx, tx, stored) }))
+			failure := v.removeCopy(ctx, stored)
+			if failure == nil {
+				remaining--
+				v.noteDropped(stored)
+			}
+			err = errors.Join(err, failure)
 		}
 		v.wishes[stored.ID()] = w
 	}
-	if c.hasCopyList && len(c.copies) == 0 {
-		err = errors.Join(err, v.inTurn(ctx, dropShared))
+	if c.hasCopyList && remaining == 0 {
+		err = errors.Join(err, v.inTurn(ctx, v.whole, dropShared))
 	}
 	return err
+}
+
+// removeCopy calls dropCopy in the node's turn, unless another node has been faster.
+func (v *views) removeCopy(ctx context.Context, stored storedCopy) error {
+	read := func(ctx context.Context, tx pgx.Tx) (*catalog, error) {
+		c := &catalog{Place: view.Place{Store: v.store.schema}}
+		return c, c.readCopies(ctx, tx, "l.id = $1::text", stored.ID())
+	}
+	return v.inTurn(ctx, read, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
+		if len(c.copies) == 0 {
+			return nil
+		}
+		return c.dropCopy(ctx, tx, c.copies[0])
+	})
 }
 
 // copyPause is the time after which a node notices that a copy has fallen behind.
@@ -326,7 +369,7 @@ func (v *views) indexCopy(ctx context.Context, t state.Table) error {
 	var drops []string
 	var missing []view.CopyIndex
 	err := v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
-		c, err := readCatalog(ctx, tx, v.store.schema)
+		c, err := readPart(ctx, tx, v.store.schema, t, nil)
 		if err != nil {
 			return err
 		}

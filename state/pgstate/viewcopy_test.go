@@ -156,7 +156,7 @@ func TestViewCopyFailsNoCommit(t *testing.T) {
 			"create trigger mine before update on {t} for each row execute function {t}_f()", "drop trigger mine on {t}", "trigger mine"},
 		{"create rule mine as on delete to {t} do instead nothing", "drop rule mine on {t}", "rule"},
 		{"create rule mine as on insert to {t} do instead nothing", "drop rule mine on {t}", "rule"},
-		{"begin; lock table {t}", "commit", "lock"},
+		{"begin; lock table {t} in exclusive mode", "commit", "lock"},
 	} {
 		t.Run(c.do, func(t *testing.T) {
 			t.Parallel()

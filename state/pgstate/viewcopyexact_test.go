@@ -238,3 +238,36 @@ func TestViewCopyReachesSubscriber(t *testing.T) {
 	s.fill(withCopy(declare(t, "a.Account", "int64 total = 1;")))
 	until(t, "the subscriber has the renamed field", func() bool { return subscriber.db.number("select count(total) from "+copied) == 2 })
 }
+
+// TestViewCopyFallsBehindWithoutDDL lets a table fall behind and catch up, and follows the cached plan of a reader.
+func TestViewCopyFallsBehindWithoutDDL(t *testing.T) {
+	s := siteIn(t, database(t, ""))
+	table, copied := s.accounts()
+	s.do("create unique index mine on " + copied + " (cents)")
+	s.do(`create table public.commands (tag text);
+create function public.note() returns event_trigger language plpgsql as 'begin insert into public.commands values (tg_tag); end';
+create event trigger note on ddl_command_start execute function public.note()`)
+	s.do("set enable_seqscan = off; set jit = off; prepare cached as select string_agg(key, ' ' order by key) from {v}.account where cents = 2")
+	wantPlan := func(usesIndex bool, keys string) {
+		t.Helper()
+		s.want(s.db, "execute cached", keys)
+		if plan, err := s.query(s.db, "explain execute cached"); err != nil || strings.Contains(plan, " mine ") != usesIndex {
+			t.Errorf("the plan uses the index: want %t, got %v\n%s", usesIndex, err, plan)
+		}
+	}
+
+	for range 2 {
+		wantPlan(true, "b")
+		s.putText(table, "a", "cents: 2")
+		wantPlan(false, "a b")
+		s.wantRefusal(table, "mine")
+		s.putText(table, "a", "cents: 1")
+		s.fill(table)
+		wantPlan(true, "b")
+
+		s.do("delete from " + copied)
+		wantPlan(false, "b")
+		s.fill(table)
+	}
+	s.want(s.db, "table public.commands", "")
+}

@@ -94,14 +94,13 @@ where d.refclassid = 'pg_proc'::regclass and d.refobjid = to_regproc('{schema}._
   and relnamespace = '{schema}'::regnamespace and relname ~ '^_cajun_.*_chosen$'`
 
 const dropFunctions = `select format('drop function if exists %s %s', oid::regprocedure, $2::text) from pg_proc
-where pronamespace = '{schema}'::regnamespace and starts_with(proname, $1::text)`
+where pronamespace = '{schema}'::regnamespace and proname between $1::text::name and ($1::text || '~')::name`
 
 // others returns all copies but one.
-func (c *catalog) others(than storedCopy) (all []view.CopyOf) {
-	for _, other := range c.copies {
-		if other.ID() != than.ID() {
-			all = append(all, other.CopyOf)
-		}
+func (s *script) others(than storedCopy, hasCopyList bool) (all []view.CopyOf) {
+	if s.err == nil && hasCopyList {
+		query := s.in("select kind, number from {schema}._copy_list where id <> $1::text order by id")
+		all, s.err = collect(s.ctx, s.tx, pgx.RowToStructByPos[view.CopyOf], query, than.ID())
 	}
 	return all
 }
@@ -124,6 +123,9 @@ values ($1::text, $2::bytea, $3::bigint, $4::text, $5::text[], $6::text::jsonb, 
 set definition = excluded.definition, shown = excluded.shown, columns = excluded.columns, token = excluded.token, after_part = -1, round = l.round + 1,
   is_altered = l.is_altered or l.definition <> excluded.definition`
 
+const compressColumn = `select format('alter table %s alter %I set compression lz4', $1::text, a.attname) from pg_class c
+join pg_attribute a on a.attrelid = c.oid where c.oid = $1::text::regclass and a.attname::text = any ($2::text[]) and ` + lacksLZ4
+
 const findTable = `select identity from pg_identify_object('pg_class'::regclass, {schema}._copy_table($1::text), 0) where identity is not null`
 
 const noteIntact = `update {schema}._copy_list l set fingerprint = ` + fingerprint + `,
@@ -139,7 +141,7 @@ func (c *catalog) installCopy(ctx context.Context, tx pgx.Tx, t state.Table, d v
 	wanted := c.DefineCopy(t, d)
 	token := rand.Text()
 	s.release(stored)
-	s.do(view.SharedByCopies(c.Store, append(c.others(stored), stored.CopyOf)))
+	s.do(view.SharedByCopies(c.Store, append(s.others(stored, c.hasCopyList), stored.CopyOf)))
 	s.doEach(shareRights)
 	if stored.Columns == nil { // somebody may have emptied the list
 		stored.Columns, stored.Table = wanted.Columns, strings.Join(s.texts(findTable, stored.ID()), "")
@@ -152,6 +154,7 @@ func (c *catalog) installCopy(ctx context.Context, tx pgx.Tx, t state.Table, d v
 	s.doEach(`select format('alter table %s add constraint %I primary key (_cajun_part, _cajun_name)', $1::text, $2::text)
 where not exists (select from pg_index where indrelid = $1::text::regclass and indisprimary)`, table, view.CopyPrefix+stored.ID()+"_pkey")
 	retired := s.alterColumns(table, stored.Columns, wanted.Columns)
+	s.compress(table, wanted.Columns)
 	for _, x := range d.KeyIndexes(t) {
 		if isNew {
 			s.do(fmt.Sprintf("create index if not exists %s on %s (%s)", x.Name, table, strings.Join(x.Parts, ", ")))
@@ -167,6 +170,9 @@ where not exists (select from pg_index where indrelid = $1::text::regclass and i
 			s.do(sql) // other copies have missed commits, too
 			s.do(s.in("select {schema}._copy_rewind(id, 0) from {schema}._copy_list where (number = 0) = $1::boolean"), stored.Number == 0)
 		}
+	}
+	if stored.Number == 0 {
+		s.doEach(dropOldTrigger)
 	}
 	for _, trigger := range append(stored.StatementTriggers(c.Store), stored.Watch(c.Store, table)) {
 		s.doEach(needsTrigger, trigger.Table, trigger.Name, trigger.Create, trigger.Mode)
@@ -231,6 +237,15 @@ func (s *script) alterColumns(table string, earlier, wanted []view.Column) (reti
 	return retired
 }
 
+// compress gives some columns of a table lz4.
+func (s *script) compress(table string, columns []view.Column) {
+	var names []string
+	for _, c := range columns {
+		names = append(names, c.Name)
+	}
+	s.doEach(compressColumn, table, names)
+}
+
 // detached returns the views of a table that could read its copy, and do not. A view with other rights would pass by their policies.
 func (c *catalog) detached(t state.Table) []relation {
 	return slices.DeleteFunc(c.viewsOf(view.Identity(t)), func(r relation) bool {
@@ -240,8 +255,12 @@ func (c *catalog) detached(t state.Table) []relation {
 
 // attach lets the views of a table read the copy whenever that is exact.
 func (c *catalog) attach(ctx context.Context, tx pgx.Tx, t state.Table, d view.Definition) error {
+	usesSource, err := hasSource(ctx, tx, c.Store, d.ID)
+	if err != nil {
+		return err
+	}
 	s := asOwner(ctx, tx, c.Store)
-	s.do(d.CreateChosen(slices.ContainsFunc(c.relations, func(r relation) bool { return r.Schema == c.Store && r.Name == view.Source(d.ID) })))
+	s.do(d.CreateChosen(usesSource))
 	s.doEach(revokeAll, s.in("{schema}."+view.Decoded(d.ID)))
 	s.doEach(revokeAll, s.in("{schema}."+view.Chosen(d.ID)))
 	for _, r := range c.detached(t) {
@@ -256,7 +275,8 @@ func (c *catalog) attach(ctx context.Context, tx pgx.Tx, t state.Table, d view.D
 func (c *catalog) dropCopy(ctx context.Context, tx pgx.Tx, stored storedCopy) error {
 	s := asOwner(ctx, tx, c.Store)
 	s.release(stored)
-	s.do(view.SharedByCopies(c.Store, c.others(stored)))
+	s.do(view.SharedByCopies(c.Store, s.others(stored, c.hasCopyList)))
+	s.do(s.in("drop table if exists {schema}." + stored.Flag()))
 	if stored.Table != "" && !s.drops("drop table if exists "+stored.Table) {
 		s.do(fmt.Sprintf("drop trigger if exists %s%s on %s; alter table %[3]s drop constraint if exists %[1]s%[2]s_pkey; truncate %[3]s",
 			view.CopyPrefix, stored.ID(), stored.Table))

@@ -21,7 +21,7 @@ const forgetKind = `delete from {schema}.meta where name = $1::text || $2::text 
 // DropViews implements state.ViewDropper. It drops no object of a user.
 func (s *Store) DropViews(ctx context.Context, kind string) error {
 	v := newViews(s, slog.New(slog.DiscardHandler))
-	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
+	err := v.inTurn(ctx, v.whole, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
 		var names []string
 		for _, r := range c.relations {
 			if r.origin.Kind == kind || strings.HasPrefix(r.origin.Kind, kind+"/") {
@@ -60,7 +60,7 @@ func (v *views) dropCopies(ctx context.Context, kind string) error {
 	}
 	for _, stored := range c.copies {
 		if err == nil && string(stored.Kind) == kind {
-			err = v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error { return c.dropCopy(ctx, tx, stored) })
+			err = v.removeCopy(ctx, stored)
 		}
 	}
 	return err

@@ -1,6 +1,7 @@
 package pgstate
 
 import (
+	"encoding/hex"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -36,6 +37,9 @@ const maxDefinitions = 200
 
 // markPrefix and the hexadecimal mark.Kind are the name of its mark in the table meta.
 const markPrefix = "view "
+
+// markName returns the name of the mark for a view.Identity.
+func markName(kind string) string { return markPrefix + hex.EncodeToString([]byte(kind)) }
 
 // parseMark returns the mark in a text, or an empty one.
 func parseMark(text string) (m mark) {
@@ -158,7 +162,7 @@ func (c *catalog) markOf(kind string) (m mark, isOld bool) {
 // isBroken reports whether a view of a kind or something that it needs is missing, or is not what the mark says.
 func (c *catalog) isBroken(t state.Table) bool {
 	m := c.marks[view.Identity(t)]
-	isComplete := m.Schema == c.Schema && !slices.ContainsFunc(m.Names, func(name string) bool { return !c.has(name) })
+	isComplete := m.Schema == c.Schema && c.hasAll(m.Names)
 	return len(c.missing(t)) > 0 || slices.ContainsFunc(c.viewsOf(view.Identity(t)), func(r relation) bool {
 		if r.isOld() {
 			return !r.ReadsStore || parseMark(r.Comment).Kind == ""

@@ -95,7 +95,11 @@ func TestViewDecodesJSONOnce(t *testing.T) {
 			s.wantCalls("select a.list0, b.list0 from room_messages a join room_messages b on a.key = b.key and b.number between a.number - 20 and a.number", 1, 2*n)
 			s.wantCalls("select * from room r, lateral (select * from room_messages where key = r.key order by number desc limit 50) m where r.key = 'first'", 2*c.lists+2, 50)
 			s.wantCalls("select * from room where key = '7'", c.lists+1, 1)
-			s.wantCalls("select * from room join chosen using (key)", c.lists+1, 50)
+			joined := 50
+			if c.hasCopy {
+				joined = n // the planner moves no join into a branch of a union
+			}
+			s.wantCalls("select * from room join chosen using (key)", c.lists+1, joined)
 			s.wantCalls("select * from room_messages where key = 'first' order by number desc limit 50", c.lists+1, 50)
 			s.wantWork("select count(list0) from {v}.room_messages where text = '7'", 1, 3*n, n+1)
 			s.wantWork("select count(list0) from {v}.room where key = '7'", 1, 20+n, 1)

@@ -24,7 +24,7 @@ func (v *views) hideInRemoved(ctx context.Context, c *catalog, tables []state.Ta
 		id := view.Identity(t)
 		err := error(nil)
 		if c.planRemoved(t, !v.found[id]) != nil {
-			err = v.update(ctx, t, (*catalog).planRemoved)
+			err = v.update(ctx, c, t, (*catalog).planRemoved)
 			results = append(results, err)
 			if err == nil && t.Collection.IsHidden {
 				v.log.Warn("the view of a removed collection is now empty, because it showed a field with debug_redact; declare the "+
@@ -39,15 +39,18 @@ func (v *views) hideInRemoved(ctx context.Context, c *catalog, tables []state.Ta
 // removed returns tables for the views that belong to one of the kinds, and that no table describes. The program does not know the
 // message of a removed collection. So if such a view shows a hidden field, its table hides the whole collection.
 func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
+	described := make(map[string]state.Table)
+	for _, t := range tables {
+		described[view.Identity(t)] = t
+	}
 	for _, r := range c.relations {
 		kind, digits, _ := strings.Cut(r.origin.Kind, "/")
 		number, err := strconv.ParseUint(digits, 10, 32)
-		at := slices.IndexFunc(tables, func(t state.Table) bool { return view.Identity(t) == kind })
-		describes := func(t state.Table) bool { return view.Identity(t) == r.origin.Kind }
-		if err != nil || at < 0 || slices.ContainsFunc(tables, describes) || slices.ContainsFunc(removed, describes) {
+		t, isHosted := described[kind]
+		_, isDescribed := described[r.origin.Kind]
+		if err != nil || !isHosted || isDescribed {
 			continue
 		}
-		t := tables[at]
 		if m, _ := c.markOf(r.origin.Kind); number == rowspec.HistoryNumber {
 			t.State = rowspec.HistoryWith(0).Row
 			t.Collection = t.PastHistory
@@ -58,6 +61,7 @@ func (c *catalog) removed(tables []state.Table) (removed []state.Table) {
 		}
 		if t.Collection != nil {
 			removed = append(removed, t)
+			described[r.origin.Kind] = t
 		}
 	}
 	return removed

@@ -2,7 +2,6 @@ package pgstate
 
 import (
 	"context"
-	"encoding/hex"
 	"fmt"
 	"slices"
 	"strings"
@@ -57,7 +56,7 @@ func (r *replacement) apply(ctx context.Context) error {
 		}
 		r.relations, r.changed = append(r.relations, added), append(r.changed, added)
 	}
-	_, err := r.tx.Exec(ctx, inSchema(r.Store, storeMark), markPrefix+hex.EncodeToString([]byte(r.mark.Kind)), []byte(r.mark.String()))
+	_, err := r.tx.Exec(ctx, inSchema(r.Store, storeMark), markName(r.mark.Kind), []byte(r.mark.String()))
 	return err
 }
 
@@ -67,7 +66,7 @@ func (r *replacement) takeNames() {
 	if !r.isNew || r.table.Collection == nil {
 		return
 	}
-	names := slices.Concat(view.Names(r.table.Kind, r.table.Collection), view.Names(r.table.Name, r.table.Collection))
+	names := viewNames(r.table)
 	for i, v := range r.relations {
 		isSibling := strings.HasPrefix(v.origin.Kind, r.table.Kind+"/") && v.origin.Kind != r.mark.Kind
 		if isSibling && v.Schema == r.Schema && slices.Contains(names, v.Name) {
@@ -81,7 +80,7 @@ func (r *replacement) takeNames() {
 // with other rights than the caller's.
 const allow = `
 select format('grant execute on routine %s to public', p.oid::regprocedure) from pg_proc p join pg_namespace n on n.oid = p.pronamespace
-  where n.nspname = $1::text and p.proname::text = any ($2::text[]) and not has_function_privilege('public', p.oid, 'execute')`
+  where n.nspname = $1::text and p.proname = any ($2::text[]::name[]) and not has_function_privilege('public', p.oid, 'execute')`
 
 // createObjects creates the schema and the functions, unless they exist.
 func (r *replacement) createObjects(ctx context.Context) error {
@@ -97,8 +96,11 @@ func (r *replacement) createObjects(ctx context.Context) error {
 		}
 	}
 	d := r.definition
+	if err := r.readObjects(ctx, r.tx, view.Prefix+d.ID); err != nil {
+		return err
+	}
 	// The functions of a history can change under the same ID.
-	if !isHistory(r.table) && r.marks[r.mark.Kind].Schema == r.Schema && !slices.ContainsFunc(d.Names, func(name string) bool { return !r.has(name) }) {
+	if !isHistory(r.table) && r.marks[r.mark.Kind].Schema == r.Schema && r.hasAll(d.Names) {
 		return nil
 	}
 	if _, err := r.tx.Exec(ctx, d.Objects); err != nil {
@@ -107,12 +109,11 @@ func (r *replacement) createObjects(ctx context.Context) error {
 	if err := runGenerated(ctx, r.tx, allow, r.Schema, d.Names); err != nil {
 		return err
 	}
-	objects, err := collect(ctx, r.tx, pgx.RowToStructByPos[object], findObjects, r.Schema, r.Store, view.Prefix+d.ID)
-	if err != nil {
+	if err := r.readObjects(ctx, r.tx, view.Prefix+d.ID); err != nil {
 		return err
 	}
 	var added []string
-	for _, o := range objects {
+	for _, o := range r.objects {
 		added = append(added, o.Sort+" "+o.SQL)
 	}
 	return r.giveToOwner(ctx, added...)
@@ -187,7 +188,11 @@ func (r *replacement) replace(ctx context.Context, old relation) error {
 	}
 	err = attempt(ctx, r.tx, "drop view "+old.String())
 	if pgclient.Code(err) == dependentObjects {
-		kept := relation{Schema: old.Schema, Name: r.keptName(old), HasOtherRights: old.HasOtherRights}
+		kept := relation{Schema: old.Schema, HasOtherRights: old.HasOtherRights}
+		kept.Name, err = r.keptName(ctx, old)
+		if err != nil {
+			return err
+		}
 		_, err = r.tx.Exec(ctx, fmt.Sprintf("alter view %s rename to %s; comment on view %s is %s", old, view.Quote(kept.Name), kept,
 			view.Literal("The earlier columns of "+old.Name+". Cajun drops this view when nothing depends on it.")))
 		if err == nil {
@@ -207,12 +212,21 @@ func (r *replacement) replace(ctx context.Context, old relation) error {
 }
 
 // keptName returns a free name for a view that stays for other objects.
-func (r *replacement) keptName(v relation) string {
+func (r *replacement) keptName(ctx context.Context, v relation) (string, error) {
 	for n := 1; ; n++ {
-		if name := view.KeptName(v.Name, n); !slices.ContainsFunc(r.relations, func(other relation) bool { return other.Name == name }) {
-			return name
+		name := view.KeptName(v.Name, n)
+		if isTaken, err := hasRelation(ctx, r.tx, v.Schema, name); err != nil || !isTaken {
+			return name, err
 		}
 	}
+}
+
+// hasRelation reports whether a table or a view exists. It needs no rights on the schema.
+func hasRelation(ctx context.Context, tx pgx.Tx, schema, name string) (exists bool, err error) {
+	const query = `select exists (select from pg_class where relname = $2::text::name
+  and relnamespace = (select oid from pg_namespace where nspname = $1::text))`
+	err = tx.QueryRow(ctx, query, schema, name).Scan(&exists)
+	return exists, err
 }
 
 // columns returns the columns of a view with the numbers of their fields.

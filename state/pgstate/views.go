@@ -105,7 +105,7 @@ func (v *views) check(ctx context.Context, tables []state.Table) error {
 		id := view.Identity(t)
 		err := error(nil)
 		if c.plan(t, !v.found[id]) != nil {
-			err = v.update(ctx, t, (*catalog).plan)
+			err = v.update(ctx, c, t, (*catalog).plan)
 			failures = append(failures, err)
 		}
 		v.found[id] = v.warn(ctx, stall.SQLViews, nameInLog(t), outdated, err) == nil || v.found[id]
@@ -129,9 +129,10 @@ func nameInLog(t state.Table) string {
 	return t.Name + "." + t.Collection.Name
 }
 
-// viewSettings replaces the settings of the role and the database. The rest of the search path stays, for event triggers.
+// viewSettings replaces the settings of the role and the database. The rest of the search path stays, for event triggers. A generic plan
+// from the time of a small catalog would read all of it for each view.
 const viewSettings = `set local lock_timeout = '800ms'; set local idle_in_transaction_session_timeout = '5s'; set local statement_timeout = 0;
-set local quote_all_identifiers = off; set local jit = off;
+set local quote_all_identifiers = off; set local jit = off; set local plan_cache_mode = force_custom_plan;
 select pg_catalog.set_config('search_path', pg_catalog.concat_ws(', ', 'pg_catalog', nullif(pg_catalog.current_setting('search_path'), '')), true)`
 
 // inTransaction runs do in a transaction that waits for each lock less than a second. So a long query of a view hardly delays
@@ -155,13 +156,27 @@ func (v *views) read(ctx context.Context) (c *catalog, err error) {
 	return c, err
 }
 
+// catalogReader reads a catalog, or a part of it.
+type catalogReader func(context.Context, pgx.Tx) (*catalog, error)
+
+func (v *views) whole(ctx context.Context, tx pgx.Tx) (*catalog, error) {
+	return readCatalog(ctx, tx, v.store.schema)
+}
+
+// partOf returns the catalogReader for one table of an earlier catalog.
+func partOf(earlier *catalog, t state.Table) catalogReader {
+	return func(ctx context.Context, tx pgx.Tx) (*catalog, error) {
+		return readPart(ctx, tx, earlier.Store, t, earlier.viewsOf(view.Identity(t)))
+	}
+}
+
 // inTurn runs do in a transaction, while no other node changes the views of the store.
-func (v *views) inTurn(ctx context.Context, do func(context.Context, pgx.Tx, *catalog) error) error {
+func (v *views) inTurn(ctx context.Context, read catalogReader, do func(context.Context, pgx.Tx, *catalog) error) error {
 	return v.inTransaction(ctx, func(ctx context.Context, tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, "select pg_advisory_xact_lock(hashtext('cajun views'), hashtext($1::text))", v.store.schema); err != nil {
 			return err
 		}
-		c, err := readCatalog(ctx, tx, v.store.schema)
+		c, err := read(ctx, tx)
 		if err != nil {
 			return err
 		}
@@ -170,11 +185,20 @@ func (v *views) inTurn(ctx context.Context, do func(context.Context, pgx.Tx, *ca
 }
 
 // update creates or replaces the views of a table, unless another node has just done that.
-func (v *views) update(ctx context.Context, t state.Table, plan func(*catalog, state.Table, bool) *viewChange) error {
+func (v *views) update(ctx context.Context, earlier *catalog, t state.Table, plan func(*catalog, state.Table, bool) *viewChange) error {
 	var r *replacement
-	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
+	id := view.Identity(t)
+	err := v.inTurn(ctx, partOf(earlier, t), func(ctx context.Context, tx pgx.Tx, c *catalog) (err error) {
+		planned := plan(c, t, !v.found[id])
+		if planned != nil && c.marks[id].String() != earlier.marks[id].String() {
+			// A node of another program has just changed the views, and may have given them other names.
+			c, err = v.whole(ctx, tx)
+			if err != nil {
+				return err
+			}
+			planned = plan(c, t, !v.found[id])
+		}
 		r = &replacement{catalog: c, tx: tx, table: t}
-		planned := plan(c, t, !v.found[view.Identity(t)])
 		if planned == nil {
 			return nil
 		}
@@ -208,17 +232,18 @@ const viewLayers = 3
 // Each round frees what the dropped views have needed.
 func (v *views) tidy(ctx context.Context) error {
 	var failure error
-	err := v.inTurn(ctx, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
+	err := v.inTurn(ctx, v.whole, func(ctx context.Context, tx pgx.Tx, c *catalog) error {
 		failure = nil
-		for done, round := []string{}, 0; round < viewLayers; round++ {
-			next := without(c.leftovers(), done)
+		done := make(map[string]bool)
+		for range viewLayers {
+			next := slices.DeleteFunc(c.leftovers(), func(sql string) bool { return done[sql] })
 			if len(next) == 0 {
 				break
 			}
 			for _, sql := range next {
 				err := attempt(ctx, tx, sql)
 				failure = cmp.Or(failure, err)
-				done = append(done, sql)
+				done[sql] = true
 			}
 			var err error
 			c, err = readCatalog(ctx, tx, c.Store)

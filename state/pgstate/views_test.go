@@ -68,6 +68,16 @@ func (s *site) show(t state.Table) *views {
 	return v
 }
 
+// update lets a node that has just started change the views of a table once.
+func (s *site) update(t state.Table) error {
+	v := s.keeper()
+	c, err := v.read(deadline(s))
+	if err != nil {
+		return err
+	}
+	return v.update(deadline(s), c, t, (*catalog).plan)
+}
+
 // check lets a node look at its views, a long time after the last claim.
 func (s *site) check(v *views, t state.Table) {
 	s.Helper()
@@ -242,7 +252,7 @@ func TestViewWaitsForNoQuery(t *testing.T) {
 	reader := admin(t)
 	reader.exec("begin; select * from " + s.views + ".account")
 	next := declare(t, "a.Account", "int64 amount = 1;")
-	if err := s.keeper().update(deadline(t), next, (*catalog).plan); pgclient.Code(err) != lockNotAvailable {
+	if err := s.update(next); pgclient.Code(err) != lockNotAvailable {
 		t.Errorf("the node has not given up: %v", err)
 	}
 	var node sync.WaitGroup
@@ -264,7 +274,7 @@ func TestViewWithoutRights(t *testing.T) {
 	t.Cleanup(func() { admin(t).exec("drop owned by " + role + " cascade; drop role " + role) })
 	s.store = open(t, s.store.schema, func(c *pgxpool.Config) { c.ConnConfig.RuntimeParams["role"] = role })
 	table := declare(t, "a.Account", "int64 cents = 1;")
-	_, statement, ok := strings.Cut(fmt.Sprint(s.keeper().update(deadline(t), table, (*catalog).plan)), "let an administrator run: ")
+	_, statement, ok := strings.Cut(fmt.Sprint(s.update(table)), "let an administrator run: ")
 	if !ok {
 		t.Fatal("the error has no statement")
 	}

@@ -2,8 +2,9 @@ package pgstate
 
 import (
 	"context"
-	"slices"
 	"strings"
+
+	"github.com/jackc/pgx/v5"
 
 	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
@@ -20,10 +21,8 @@ func (r *replacement) createSource(ctx context.Context) error {
 		return err
 	}
 	create, name := r.definition.CreateSource()
-	if slices.ContainsFunc(r.relations, func(v relation) bool {
-		return v.Name == view.Source(r.definition.ID) && v.Schema == r.Store && v.ReadsStore
-	}) {
-		return nil
+	if isIntact, err := hasSource(ctx, r.tx, r.Store, r.definition.ID); err != nil || isIntact {
+		return err
 	}
 	if err := attempt(ctx, r.tx, create); pgclient.Code(err) == insufficientPrivilege {
 		r.hasSource = false
@@ -36,6 +35,14 @@ func (r *replacement) createSource(ctx context.Context) error {
 		return err
 	}
 	return r.giveToOwner(ctx, "view "+name)
+}
+
+// hasSource reports whether the source of a definition exists, and reads the tables of the store.
+func hasSource(ctx context.Context, tx pgx.Tx, store, id string) (bool, error) {
+	const query = `select exists (select from pg_class c where c.oid = to_regclass(format('%I.%I', $2::text, $1::text)) and ` + readsStore + `)`
+	var isIntact bool
+	err := tx.QueryRow(ctx, query, view.Source(id), store).Scan(&isIntact)
+	return isIntact, err
 }
 
 // define returns the statement that gives a view a query of the definition.

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"bytes"
 	_ "embed"
 	"fmt"
 	"slices"
@@ -55,6 +56,14 @@ func CopyFor(t state.Table) CopyOf {
 // ID identifies the copy in its store.
 func (o CopyOf) ID() string { return hash(fmt.Sprintf("%s/%d", o.Kind, o.Number)) }
 
+// Is reports whether two values name the same copy.
+func (o CopyOf) Is(other CopyOf) bool {
+	return o.Number == other.Number && bytes.Equal(o.Kind, other.Kind)
+}
+
+// Flag returns the name of the table that has a row while the copy is behind. It is unlogged, so no publication has it.
+func (o CopyOf) Flag() string { return CopyPrefix + o.ID() + "_behind" }
+
 // SharedByCopies returns the statements that create or replace what all copies of a store share.
 func SharedByCopies(store string, all []CopyOf) string {
 	prefix := Quote(store) + "." + CopyPrefix
@@ -63,6 +72,9 @@ func SharedByCopies(store string, all []CopyOf) string {
 	ofKind := "case when false then ''"
 	ofCollection := "case when false then ''"
 	for _, o := range all {
+		if o.Number == 0 {
+			calls += fmt.Sprintf("if patches and id = '%s' then return %s%[1]s_patch(batch, earlier); end if;\n  ", o.ID(), prefix)
+		}
 		calls += fmt.Sprintf("if id = '%s' then return %s%[1]s_write(batch, tries); end if;\n  ", o.ID(), prefix)
 		if kind := bytea(string(o.Kind)); o.Number == 0 {
 			kinds, ofKind = append(kinds, kind), ofKind+fmt.Sprintf(" when kind = %s then '%s'", kind, o.ID())
@@ -71,12 +83,19 @@ func SharedByCopies(store string, all []CopyOf) string {
 		}
 	}
 	return strings.NewReplacer("{c}", prefix, "{s}", Quote(store), "{schema name}", Literal(store), "{state row}", bytea(stateRowName),
-		"{writer}", writer, "{writer here}", writerHere, "{batch}", "200",
+		"{writer}", writer, "{writer here}", writerHere, "{batch}", "200", "{min patched}", fmt.Sprint(minPatched),
 		"{header row}", bytea(headerRow), "{end of keys}", bytea(state.EndOfKeys),
 		"{calls}", calls, "{kinds}", "array["+strings.Join(kinds, ", ")+"]::bytea[]",
 		"{id of kind}", ofKind+" end", "{id of collection}", ofCollection+" end",
-		"{entry}", entry).Replace(copySQL)
+		"{entry}", entry).Replace(strings.NewReplacer("{write changes}", writeChanges, "{may differ}", mayDiffer).Replace(copySQL))
 }
+
+// mayDiffer selects the actors for writeChanges. It leaves large states to patch, because it would unpack them once more.
+const mayDiffer = "case when length(before) < {min patched} then value is distinct from before else true end"
+
+// writeChanges is the call of write for a group of actors with the columns value and before. The latter is their earlier state, if it is known.
+const writeChanges = `{c}write({id of kind}, array_agg((shard, key, null, value)::{c}row), 0,
+      case when max(length(before)) >= {min patched} then array_agg(case when length(before) >= {min patched} then before end) end)`
 
 // Trigger is a trigger that a copy needs. Table is the name for statements. Mode is "", "replica" or "always".
 type Trigger struct{ Table, Name, Create, Mode string }
@@ -126,10 +145,14 @@ func (o CopyOf) StatementTriggers(store string) (all []Trigger) {
 	if o.Number != 0 {
 		return nil
 	}
-	for _, on := range []struct{ event, rows string }{{"insert", "new"}, {"update", "new"}, {"delete", "old"}} {
+	for _, on := range []struct{ event, tables, argument string }{
+		{"insert", "new table as changed", ""},
+		{"update", "new table as changed old table as earlier", "earlier"},
+		{"delete", "old table as changed", ""},
+	} {
 		t := Trigger{Table: Quote(store) + ".actor_rows", Name: "_copies_" + on.event}
-		t.Create = fmt.Sprintf("create trigger %s after %s on %s referencing %s table as changed execute function %s.%son_states()",
-			t.Name, on.event, t.Table, on.rows, Quote(store), CopyPrefix)
+		t.Create = fmt.Sprintf("create trigger %s after %s on %s referencing %s execute function %s.%son_states(%s)",
+			t.Name, on.event, t.Table, on.tables, Quote(store), CopyPrefix, on.argument)
 		all = append(all, t)
 	}
 	return all
@@ -150,6 +173,8 @@ type Copy struct {
 	// decoders creates the functions of calls, which decode the row a. own begins their names.
 	decoders, own string
 	calls         []string
+	// patching is the result of generator.patching.
+	patching string
 }
 
 // DefineCopy returns the copy for the result of Define.
@@ -161,13 +186,17 @@ func (p Place) DefineCopy(t state.Table, d Definition) Copy {
 	c.own = d.store + "." + CopyPrefix + c.ID() + "_"
 	// The function decode has fixed the search path.
 	placed := strings.NewReplacer(function(""), c.own, tied("a.value"), "a.value", "set search_path = pg_catalog, pg_temp", "").Replace
-	c.decoders = placed(neededHelpers(g.out.String()+strings.Join(values, " ")) + g.out.String())
 	for _, call := range append(decoded.json, decoded.plain) {
 		c.calls = append(c.calls, placed(call))
 	}
 	for i := range c.Columns {
 		c.Columns[i].Name, c.Columns[i].value = inTable(c.Columns[i].Name), placed(c.Columns[i].value)
 	}
+	if t.Collection == nil {
+		c.patching = g.patching(t.State, fields, c.Columns)
+	}
+	c.decoders = placed(neededHelpers(g.out.String()+strings.Join(values, " ")+c.patching) + g.out.String())
+	c.patching = strings.ReplaceAll(c.patching, function(""), c.own)
 	if t.HasHomes {
 		c.Columns[1].value, c.Columns[1].Collation = HomeOfText("t.key_text"), "C"
 	}
@@ -207,15 +236,19 @@ func CopyNames(t state.Table) (names []string) {
 // write changes the table with the owner's search path, for the triggers and constraints of administrators. Others may be allowed to create
 // objects on that path. So these statements name the schema of each function and operator, and decode has a path of its own.
 //
-// Nobody can replace a view that a transaction has read. So Chosen has both branches, and the planner removes one:
+// Falling behind and catching up must run no DDL, which would cancel queries on a standby, and stop an upgrade by logical replication. So
+// Chosen has both branches, and the planner removes one:
 //
-//   - reads claims to be immutable, so the planner calls it. choose replaces it, which waits for no reader, and discards cached plans.
+//   - reads claims to be immutable, so the planner calls it. Its argument is the table Flag, so each cached plan depends on that table.
+//   - choose puts a row into Flag while the copy is behind, and analyzes it. That waits for no reader, and discards the cached plans. reads
+//     looks at the counted rows, because PostgreSQL changes them in place: all snapshots see them at once, also on a standby.
 //   - Both branches are right whatever reads returns, because guard runs with the snapshot of the query.
 //   - The branch of the table has no condition of its own, so joins and orders use its indexes. The order in the other branch lets the
 //     planner remove it before it plans it.
-//   - The price: PostgreSQL has no statistics for the columns of a union, so it guesses the sizes of joins and groups.
+//   - The price: PostgreSQL has no statistics for the columns of a union, so it guesses the sizes of joins and groups. And while the
+//     copy is behind, it decodes before it joins.
 //
-// If it need not wait, choose also takes an inexact table out of Chosen. Then no lock on the table stops a reader.
+// A new or altered table is no part of Chosen until it is exact for the first time.
 const copyFunctions = `
 create function {own}decode(batch {c}row[], tries int) returns table (_cajun_part bigint, _cajun_name bytea, {results})
 language plpgsql set search_path = pg_catalog, pg_temp as $write$
@@ -251,35 +284,30 @@ begin
   end if;
   return true;
 end $write$;
-create function {reads} as 'begin return false; end';
+create unlogged table if not exists {flag} () with (vacuum_truncate = false);
+create function {own}reads(flag regclass) returns boolean language plpgsql immutable parallel safe {entry} as $choose$
+begin
+  return exists (select from pg_class where oid = flag and reltuples <= 0) and {c}is_exact('{copy}', '{token}');
+end $choose$;
 grant execute on function {own}reads to public;
 create function {own}choose(reads_table boolean) returns boolean language plpgsql as $choose$
-declare has_table boolean; is_on boolean;
+declare adds_table boolean; was_on boolean;
 begin
   for attempt in 1 .. 2 loop
-    select prosrc <> 'begin return false; end', exists (select from pg_rewrite r join pg_depend d on d.classid = 'pg_rewrite'::regclass
-        and d.objid = r.oid where r.ev_class = to_regclass('{chosen}') and d.refobjid = p.oid)
-      into is_on, has_table from pg_proc p where p.oid = '{own}reads'::regproc;
-    if to_regclass('{chosen}') is null or is_on = reads_table and has_table = reads_table then return false; end if;
-    perform pg_advisory_xact_lock(hashtext('cajun choice'), hashtext('{own}'));
+    was_on := (select reltuples <= 0 from pg_class where oid = '{flag}'::regclass);
+    adds_table := reads_table and exists (select from pg_rewrite r where r.ev_class = to_regclass('{chosen}') and not exists (select from pg_depend d
+      where d.classid = 'pg_rewrite'::regclass and d.objid = r.oid and d.refobjid = '{own}reads'::regproc));
+    if was_on = reads_table and not adds_table then return false; end if;
+    lock table {flag} in share update exclusive mode;
   end loop;
-  if reads_table then
-    create or replace function {reads} as $$ begin return {c}is_exact('{copy}', '{token}'); end $$;
-    if not has_table then
-      create or replace view {chosen} as select {view names} from (select true as _cajun_in_table, {shown} from {table}
-          union all select false, * from (select * from {decoded} order by null::int) d) u
-        where _cajun_in_table = {own}reads() and (not _cajun_in_table or (select {c}guard('{copy}', '{token}')));
-    end if;
-    return true;
-  elsif is_on then
-    create or replace function {reads} as 'begin return false; end';
+  if adds_table then
+    create or replace view {chosen} as select {view names} from (select true as _cajun_in_table, {shown} from {table}
+        union all select false, * from (select * from {decoded} order by null::int) d) u
+      where _cajun_in_table = {own}reads('{flag}') and (not _cajun_in_table or (select {c}guard('{copy}', '{token}')));
   end if;
-  begin
-    set local lock_timeout = 1;
-    create or replace view {chosen} as select * from {decoded};
-  exception when lock_not_available then
-  end;
-  return is_on;
+  if reads_table then delete from {flag}; else insert into {flag} default values; end if;
+  analyze {flag};
+  return true;
 end $choose$;`
 
 // Functions returns the statements that create the functions of a copy. They set the retired columns to null. token must be new, so
@@ -306,8 +334,8 @@ func (c Copy) Functions(table, token string, retired []Column) string {
 		"{results}", strings.Join(results, ", "), "{nulls}", strings.Repeat(", null", len(retired)),
 		"{names}", strings.Join(names, ", "), "{values}", strings.Join(values, ", "), "{key}", key, "{calls}", strings.Join(c.calls, ", "),
 		"{old}", "c."+strings.Join(names, ", c."), "{new}", "excluded."+strings.Join(names, ", excluded."), "{shown}", strings.Join(shown, ", "),
-		"{reads}", c.own+"reads() returns boolean language plpgsql immutable parallel safe "+entry, "{view names}", strings.Join(inView, ", "),
-		"{chosen}", c.view.store+"."+Chosen(c.view.ID), "{decoded}", c.view.store+"."+Decoded(c.view.ID)).Replace(copyFunctions)
+		"{entry}", entry, "{flag}", c.view.store+"."+c.Flag(), "{view names}", strings.Join(inView, ", "),
+		"{chosen}", c.view.store+"."+Chosen(c.view.ID), "{decoded}", c.view.store+"."+Decoded(c.view.ID)).Replace(copyFunctions+c.patching)
 }
 
 // Decoded returns the name of the private view that decodes for a Definition with a copy.

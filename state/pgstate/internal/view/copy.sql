@@ -24,18 +24,34 @@ end $do$;
 create or replace function {c}lead(name bytea) returns bigint language sql immutable as $f$
 select ('x' || rpad(encode(substr(name, 1, 8), 'hex'), 16, '0'))::bit(64)::bigint # (1::bigint << 63) $f$;
 
--- state returns the state of an actor, or null.
+-- state returns the state of an actor, or null. It does not unpack one in a row.
 create or replace function {c}state(of_kind bytea, of_shard bigint, of_key bytea, stored bytea) returns bytea language plpgsql stable strict as $f$
-declare size int;
+declare size int; head bytea := substr(stored, 19, 5); -- each use of a large record unpacks it again
 begin
-  if substr(stored, 19, 1) <> decode('12', 'hex') then
-    return (select nullif(value, '') from {s}.actor_rows where kind = of_kind and shard = of_shard and key = of_key and name = {state row});
+  if substr(head, 1, 1) <> decode('12', 'hex') then
+    return (select value from {s}.actor_rows where kind = of_kind and shard = of_shard and key = of_key and name = {state row} and length(value) > 0);
   end if;
-  for at in 19 .. least(22, length(stored) - 1) loop
-    size := coalesce(size, 0) | ((get_byte(stored, at) & 127) << (7 * (at - 19)));
-    if get_byte(stored, at) < 128 then return substr(stored, at + 2, size); end if;
+  for at in 1 .. length(head) - 1 loop
+    size := coalesce(size, 0) | ((get_byte(head, at) & 127) << (7 * (at - 1)));
+    if get_byte(head, at) < 128 then return substr(stored, at + 20, size); end if;
   end loop;
   return '';
+end $f$;
+
+-- is_apart reports whether a record says that its state is in a row. Only numbers and messages come before that field.
+create or replace function {c}is_apart(stored bytea) returns boolean language plpgsql immutable strict as $f$
+declare at int := 18; tag int; size bigint;
+begin
+  while at < length(stored) and get_byte(stored, at) < 128 loop
+    tag := get_byte(stored, at); at := at + 1; size := 0;
+    if tag & 7 = 5 then at := at + 4; continue; end if;
+    for shift in 0 .. least(9, length(stored) - at - 1) loop
+      size := size | ((get_byte(stored, at) & 127)::bigint << (7 * shift)); at := at + 1;
+      exit when get_byte(stored, at - 1) < 128;
+    end loop;
+    if tag & 7 = 2 then at := at + (size & 1073741823); end if;
+  end loop;
+  return substr(stored, at + 1, 3) = decode('a00101', 'hex');
 end $f$;
 
 -- is_exact reports whether a copy has all rows as they are stored, in the snapshot of the caller. A trigger that was disabled for a
@@ -60,7 +76,7 @@ begin
     hint = 'Try again in a new transaction. The view decodes the stored rows until the table is exact.';
 end $f$;
 
--- leave lets the views decode. If that fails, guard refuses the queries with cached plans until a node has done it.
+-- leave lets the views decode. If that fails, guard refuses the queries with cached plans until a node has done it. It runs no DDL.
 create or replace function {c}leave(id text) returns void language plpgsql set lock_timeout = 1 as $f$
 begin
   execute format('select {s}.%I(false)', '_copy_' || id || '_choose');
@@ -131,10 +147,12 @@ select case when left(code, 2) = '22' and code <> '22012' then 'an expression fa
 
 -- write changes rows of a copy, or else notes them in the backlog. The caller has locked their actors. It soon gives way to a lock on
 -- the whole table. An exact copy is worth a longer wait for other locks, such as the one with which another commit extends a file.
-create or replace function {c}write(id text, batch {c}row[], tries int) returns boolean language plpgsql
+-- earlier is null, or has the earlier state of each row that may be patched.
+create or replace function {c}write(id text, batch {c}row[], tries int, earlier bytea[]) returns boolean language plpgsql
 set lock_timeout = '50ms' set row_security = off set application_name = {writer} as $f$
-declare culprit text; detail text;
+declare culprit text; detail text; patches boolean := false;
 begin
+  if earlier is not null then patches := to_regproc('{c}' || id || '_patch') is not null; end if;
   perform set_config('application_name', {writer here}, true);
   for attempt in 1 .. 10 loop
     begin
@@ -173,26 +191,42 @@ exception when others or assert_failure then
 end $f$;
 
 -- The triggers for many rows run once for each statement, because each call of write is a subtransaction. A record without a state only
--- counts if it had one before, so a large state in a row is not decoded for each step of a process.
+-- counts if it had one before, so a large state in a row is not decoded for each step of a process. A full join is never a nested loop,
+-- which a plan that was cached for one row would be. A commit that moves a state into a row writes the record first, and that is no deletion.
 create or replace function {c}on_actors() returns trigger language plpgsql {entry} as $f$
 begin
   if tg_table_schema <> {schema name} then
   elsif tg_op = 'UPDATE' then
-    perform {c}write({id of kind}, array_agg((shard, key, null, {c}state(kind, shard, key, record))::{c}row), 0) from changed n
-      where kind = any ({kinds}) and (substr(record, 19, 1) = decode('12', 'hex')
-        or key in (select key from earlier where substr(record, 19, 1) = decode('12', 'hex'))) group by kind;
+    perform {write changes} from (select kind, shard, key, {c}state(kind, shard, key, n.record) as value,
+          case when n.has_state and o.has_state then {c}state(kind, shard, key, o.record) end as before,
+          case when not n.has_state then {c}is_apart(n.record) end as moves
+        from (select *, substr(record, 19, 1) = decode('12', 'hex') as has_state from changed where kind = any ({kinds}) offset 0) n
+          full join (select *, substr(record, 19, 1) = decode('12', 'hex') as has_state from earlier where kind = any ({kinds}) offset 0) o
+          using (kind, shard, key)
+        where n.has_state or o.has_state offset 0) a
+      where {may differ} and (value is not null or moves is not true) group by kind;
   else
-    perform {c}write({id of kind}, array_agg((shard, key, null, case tg_op when 'INSERT' then {c}state(kind, shard, key, record) end)::{c}row), 0)
+    perform {c}write({id of kind}, array_agg((shard, key, null, case tg_op when 'INSERT' then {c}state(kind, shard, key, record) end)::{c}row), 0, null)
       from changed where kind = any ({kinds}) group by kind;
   end if;
   return null;
 end $f$;
 
--- on_states writes the states that a statement has changed in their rows.
+-- on_states writes the states that a statement has changed in their rows. A trigger with an argument has the earlier rows.
 create or replace function {c}on_states() returns trigger language plpgsql {entry} as $f$
 begin
   if not exists (select from changed where name = {state row} and kind = any ({kinds})) then return null; end if;
-  perform {c}write({id of kind}, array_agg((shard, key, null, {c}state(kind, shard, key, record))::{c}row), 0)
+  if tg_nargs > 0 then
+    perform {write changes} from (select a.kind, a.shard, a.key, {c}state(a.kind, a.shard, a.key, a.record) as value,
+          case when substr(a.record, 19, 1) <> decode('12', 'hex') and length(r.before) > 0 then r.before end as before
+        from (select kind, shard, key, o.value as before from (select * from changed where name = {state row} and kind = any ({kinds})) n
+            full join (select * from earlier where name = {state row} and kind = any ({kinds})) o using (kind, shard, key) offset 0) r,
+          lateral (select * from {s}.actors where kind = r.kind and shard = r.shard and key = r.key offset 0) a
+        where tg_table_schema = {schema name} offset 0) a
+      where {may differ} group by kind;
+    return null;
+  end if;
+  perform {c}write({id of kind}, array_agg((shard, key, null, {c}state(kind, shard, key, record))::{c}row), 0, null)
     from (select a.* from changed r, lateral (select * from {s}.actors where kind = r.kind and shard = r.shard and key = r.key offset 0) a
       where r.name = {state row} and r.kind = any ({kinds}) and tg_table_schema = {schema name}) a group by kind;
   return null;
@@ -214,7 +248,7 @@ begin
       or exists (select from pg_trigger where tgrelid = tg_relid and tgname = '_copy_partition' and tgenabled = 'A')) then
     return null;
   end if;
-  perform {c}write({id of kind}, array[(shard, key, null, {c}state(kind, shard, key, record))::{c}row], 0) from {s}.actors
+  perform {c}write({id of kind}, array[(shard, key, null, {c}state(kind, shard, key, record))::{c}row], 0, null) from {s}.actors
     where kind = r.kind and shard = r.shard and key = r.key and r.kind = any ({kinds}) and tg_table_schema = {schema name};
   return null;
 end $f$;
@@ -222,7 +256,7 @@ end $f$;
 create or replace function {c}on_collection_rows() returns trigger language plpgsql {entry} as $f$
 begin
   perform {c}write(c.copy, array_agg((r.owner, r.name, c.key_text,
-      case when tg_op <> 'DELETE' and width_bucket(r.name, c.gaps) % 2 = 0 then r.value end)::{c}row), 0)
+      case when tg_op <> 'DELETE' and width_bucket(r.name, c.gaps) % 2 = 0 then r.value end)::{c}row), 0, null)
     from changed r, lateral (select {id of collection} as copy, key_text, gaps from {s}.collections where id = r.owner offset 0) c
     where c.copy is not null and tg_table_schema = {schema name} group by c.copy;
   return null;
@@ -238,7 +272,7 @@ begin
       from (select octet_length(r.value) as size from {s}.collection_rows r where r.owner = shown.id limit 5001) sizes) then
     perform {c}rewind(id, shown.id);
   else
-    perform {c}write(id, array_agg((r.owner, r.name, shown.key_text, r.value)::{c}row), 0) from {s}.collection_rows r
+    perform {c}write(id, array_agg((r.owner, r.name, shown.key_text, r.value)::{c}row), 0, null) from {s}.collection_rows r
       where r.owner = shown.id and width_bucket(r.name, shown.gaps) % 2 = 0 having count(*) > 0;
   end if;
 end $f$;
@@ -265,7 +299,7 @@ begin
     end if;
   end loop;
   if cardinality(batch) > 0 then
-    perform {c}write(id, batch, 0);
+    perform {c}write(id, batch, 0, null);
   end if;
   return null;
 end $f$;
@@ -314,7 +348,7 @@ begin
         and name = r.name and width_bucket(r.name, c.gaps) % 2 = 0 and c.kind = l.kind and c.collection >> 32 = l.number))::{c}row
       from unnest(locked) r left join lateral (select * from {s}.collections where id = r.part offset 0) c on true);
   end if;
-  perform {c}write(l.id, batch, tries);
+  perform {c}write(l.id, batch, tries, null);
 end $f$;
 
 -- exchange deletes the rows that a unique index or an exclusion has refused, and inserts them again, or else changes nothing. Each of
@@ -324,7 +358,7 @@ declare batch {c}row[] := array(select (part, name, null, null)::{c}row from {c}
   where id = l.id and tries = 2 and code in ('23505', '23P01') order by noted limit 1000);
 begin
   if cardinality(batch) < 2 then return; end if;
-  perform {c}write(l.id, array(select {c}lock(l, batch)), 1);
+  perform {c}write(l.id, array(select {c}lock(l, batch)), 1, null);
   perform {c}renew(l, copy, batch);
   if exists (select from unnest(batch) r join {c}backlog b on (b.id, b.part, b.name) = (l.id, r.part, r.name)) then
     raise 'the rows still conflict';

@@ -79,24 +79,32 @@ type Origin struct {
 	IsKept bool
 }
 
+// These find the parts of a query that Recognize reads.
+var (
+	kindInQuery       = regexp.MustCompile(`kind = decode\('([0-9a-f]+)'.*\s+ORDER BY [\w.]*kind\) t;$`)
+	collectionInQuery = regexp.MustCompile(`'([0-9]+) \w+'::text AS _cajun_collection`)
+	numbersInQuery    = regexp.MustCompile(`'([0-9 ]+)'::text AS _cajun_([0-9a-f]{12})_(fields|kept)`)
+	idInQuery         = regexp.MustCompile(`_cajun_([0-9a-f]{12})_`)
+)
+
 // Recognize reads a query as pg_get_viewdef returns it. The kind is empty if Cajun has not written the query.
 func Recognize(query string) (o Origin) {
-	end := regexp.MustCompile(`kind = decode\('([0-9a-f]+)'.*\s+ORDER BY [\w.]*kind\) t;$`).FindStringSubmatch(query)
+	end := kindInQuery.FindStringSubmatch(query)
 	if end == nil {
 		return o
 	}
 	kind, _ := hex.DecodeString(end[1])
 	o.Kind = string(kind)
-	if found := regexp.MustCompile(`'([0-9]+) \w+'::text AS _cajun_collection`).FindStringSubmatch(query); found != nil {
+	if found := collectionInQuery.FindStringSubmatch(query); found != nil {
 		o.Kind += "/" + found[1]
 	}
-	if found := regexp.MustCompile(`'([0-9 ]+)'::text AS _cajun_([0-9a-f]{12})_(fields|kept)`).FindStringSubmatch(query); found != nil {
+	if found := numbersInQuery.FindStringSubmatch(query); found != nil {
 		o.ID, o.IsKept = found[2], found[3] == "kept"
 		for text := range strings.FieldsSeq(found[1]) {
 			number, _ := strconv.Atoi(text)
 			o.Numbers = append(o.Numbers, number)
 		}
-	} else if found := regexp.MustCompile(`_cajun_([0-9a-f]{12})_`).FindStringSubmatch(query); found != nil {
+	} else if found := idInQuery.FindStringSubmatch(query); found != nil {
 		o.ID = found[1]
 	}
 	return o
