@@ -4,7 +4,7 @@ import "fmt"
 
 // This file contains a bounded model of the ownership protocol for one shard. It covers claims, seals, commits, moves,
 // crashes, suspensions, restores, and the removal of a live member. The file explore_test.go searches the model for
-// forbidden states. See docs/model/README.md.
+// forbidden states. See MODEL.md.
 
 // protocolRule is a rule of the protocol that the model can omit.
 type protocolRule int

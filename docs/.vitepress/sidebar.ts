@@ -28,18 +28,11 @@ function item(text: string, href: string): Item {
   return items.length > 0 ? { text, link, items, collapsed: true } : { text, link }
 }
 
-/**
- * Returns the pages in subdirectories that belong below a page, in the order of its links: the recipes below recipes.md,
- * and the models below architecture.md.
- */
+/** Returns the pages in the directory that has a page's name, in the order of its links: the recipes below recipes.md. */
 function subpages(page: string): Item[] {
   const linked = [...read(page).matchAll(/\]\((([\w-]+)\/[\w-]+\.md)[#)]/g)]
-  const own = linked.filter(([, , directory]) => page === parentPage(directory)).map(([, file]) => file)
+  const own = linked.filter(([, , directory]) => page === `${directory}.md`).map(([, file]) => file)
   return [...new Set(own)].map((file) => ({ text: title(file), link: siteLink(page, file) }))
-}
-
-function parentPage(directory: string): string {
-  return directory === 'model' ? 'architecture.md' : `${directory}.md`
 }
 
 function title(page: string): string {

@@ -90,4 +90,4 @@ package actor
 // reads from memory without the credit, so the money seems lost. With invariant 5, B's probe has used up the version, and the store
 // refuses the late commit for both actors.
 //
-// docs/model/staging.md describes the models that check these rules. call_order.go explains how calls and messages keep their order.
+// model/README.md describes the models that check these rules. call_order.go explains how calls and messages keep their order.

@@ -8,7 +8,7 @@ import (
 )
 
 // This file has a model of the locks of commits and seals under READ COMMITTED. It tries every order of their steps.
-// docs/model/postgres.md explains it.
+// MODEL.md explains it.
 
 // The model has four shards with one actor each, and the sessions 0 to 2. Session 2 takes the shards over.
 const (

@@ -10,7 +10,7 @@ import (
 // This file contains the second model: calls that their callers give up, and transactions that wait for each other. Unlike
 // the first model, it has each call with its view, each lock with its prepared changes, and the ages of transactions. It has
 // no crashes, and the store decides a write in one step. The other late_*_test.go files contain
-// its events. See docs/model/staging.md.
+// its events. See README.md.
 
 // These are the limits of the second model. A transaction has two runs, so that a late call can meet the next attempt.
 const maxCalls, runs = 6, 2 * transactions

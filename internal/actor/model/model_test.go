@@ -9,7 +9,7 @@ import (
 
 // This file contains a bounded model of transactions whose actors are free again before the commit: up to three
 // transactions over three actors on two nodes. events_test.go and store_test.go contain what nodes and
-// the store may do, and search_test.go searches all orders of these events. See docs/model/staging.md.
+// the store may do, and search_test.go searches all orders of these events. See README.md.
 //
 // The model has no numbers for versions and epochs. Instead, each reference to one has a bit that is set while it is the
 // current one. So the number of states is finite, and only crashes and changes of ownership are limited.

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// This file is the model of write-behind: one actor, its turns, and whatever may depend on them. See docs/model/write-behind.md.
+// This file is the model of write-behind: one actor, its turns, and whatever may depend on them. See write-behind.md.
 
 // behindTurns is the number of turns in a run, and behindFaults that of the faults.
 const behindTurns, behindFaults = 5, 3

@@ -51,7 +51,8 @@
 //   - The Backlog of its shard lists it. A shard that moves closes the backlog, and waits until it is empty. A move for balance
 //     begins only after that (Backlog.Empty).
 //
-// internal/actor/turn_writebehind.go decides which turns these are, and who may see them. docs/model/write-behind.md has the model.
+// internal/actor/turn_writebehind.go decides which turns these are, and who may see them.
+// internal/actor/model/write-behind.md has the model.
 //
 // # Fencing
 //

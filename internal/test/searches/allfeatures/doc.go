@@ -1,5 +1,5 @@
 // Package allfeatures mixes all features in random histories, and checks the promises of the manual by name. It contains only tests.
-// docs/model/scenarios.md describes them.
+// internal/test/searches/README.md describes them.
 //
 // Clients make requests. Each request names a plan, whose steps the handler runs (plan_test.go). The trace has each request and each run
 // of a handler (trace_test.go), and the store notes which runs it has stored (store_test.go). The checks compare the two.

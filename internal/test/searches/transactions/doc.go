@@ -1,3 +1,3 @@
 // Package transactions runs random transactions on clusters with faults, and checks their results. It contains only tests.
-// docs/model/scenarios.md describes the checks, and how to run the tests for hours.
+// internal/test/searches/README.md describes the checks, and how to run the tests for hours.
 package transactions
