@@ -2,6 +2,7 @@ package storedtask
 
 import (
 	"iter"
+	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/call/rpc"
@@ -41,18 +42,57 @@ func (r Rules) BlocksStarts(dead *statev1.StoredTask) bool {
 	return r.Processes.Method(dead.GetMessage().GetMethod()).IsOnce()
 }
 
-// open returns the processes of a method that have not ended, with its dead letters in memory.
+// open returns the processes of a method that have not ended, and then its dead letters in memory.
 func (r Rules) open(method string) iter.Seq2[uint64, *statev1.StoredTask] {
 	return func(yield func(uint64, *statev1.StoredTask) bool) {
-		for _, all := range []iter.Seq2[uint64, *statev1.StoredTask]{r.Journal.Processes, r.Journal.DeadLetters} {
-			for number, row := range all {
-				isOwn := row.GetStartedNanos() != 0 && r.IsSameMethod(row.GetMessage().GetMethod(), method)
-				if isOwn && !yield(number, row) {
-					return
-				}
+		for _, number := range r.inStartOrder(method) {
+			if row := r.Journal.Process(number); row.GetStartedNanos() != 0 && !yield(number, row) {
+				return
+			}
+		}
+		r.dead(method)(yield)
+	}
+}
+
+// dead returns the processes of a method that are dead letters in memory.
+func (r Rules) dead(method string) iter.Seq2[uint64, *statev1.StoredTask] {
+	return func(yield func(uint64, *statev1.StoredTask) bool) {
+		for number, row := range r.Journal.DeadLetters {
+			isOwn := row.GetStartedNanos() != 0 && r.IsSameMethod(row.GetMessage().GetMethod(), method)
+			if isOwn && !yield(number, row) {
+				return
 			}
 		}
 	}
+}
+
+// inStartOrder returns the numbers of the processes of a method, under all its names. The caller must not modify the list.
+func (r Rules) inStartOrder(method string) []uint64 {
+	numbers := r.Journal.InStartOrder(method)
+	for name := range r.Identities {
+		if name == method || !r.IsSameMethod(name, method) {
+			continue
+		}
+		if others := r.Journal.InStartOrder(name); len(others) > 0 {
+			numbers = slices.Concat(numbers, others)
+			slices.Sort(numbers)
+		}
+	}
+	return numbers
+}
+
+// latestOpen returns the highest number in open, or 0.
+func (r Rules) latestOpen(method string) (latest uint64) {
+	for _, number := range slices.Backward(r.inStartOrder(method)) {
+		if r.Journal.Process(number).GetStartedNanos() != 0 {
+			latest = number
+			break
+		}
+	}
+	for number := range r.dead(method) {
+		latest = max(latest, number)
+	}
+	return latest
 }
 
 // result returns the row with the latest result of a method, or nil. After a rename, each name can have one.
@@ -82,10 +122,7 @@ func (r Rules) LatestProcess(method string, pending []journal.Change) *statev1.P
 		return &statev1.ProcessStatus{State: statev1.ProcessStatus_STATE_QUEUED}
 	}
 
-	var latest uint64
-	for number := range r.open(method) {
-		latest = max(latest, number)
-	}
+	latest := r.latestOpen(method)
 	result := r.result(method)
 	switch {
 	case result.GetResult().GetNumber() > latest && r.Earlier(method, false) == 0, result != nil && latest == 0:

@@ -2,6 +2,7 @@ package once
 
 import (
 	"context"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
@@ -41,6 +42,29 @@ func TestStatusFromStartToEnd(t *testing.T) {
 		status := s.wantState(run, cajun.ProcessCompleted)
 		if status.Ended.Sub(status.Started) < work || s.Now().Sub(status.Ended) > time.Second {
 			s.t.Errorf("at %v, the status is %+v", s.Now(), status)
+		}
+	})
+}
+
+// TestStatusIgnoresQueuedWorkflows counts the bytes that a status allocates, before and after many starts.
+func TestStatusIgnoresQueuedWorkflows(t *testing.T) {
+	inShop(t, 0, func(s *shop) {
+		allocated := func(starts int) uint64 {
+			for range starts {
+				s.start("first")
+			}
+			time.Sleep(time.Second)
+
+			var before, after runtime.MemStats
+			runtime.ReadMemStats(&before)
+			for range 50 {
+				s.wantState(s.fulfilment(), cajun.ProcessQueued)
+			}
+			runtime.ReadMemStats(&after)
+			return after.TotalAlloc - before.TotalAlloc
+		}
+		if few, many := allocated(2), allocated(400); many > few*5/4 {
+			s.t.Errorf("the requests have allocated %d bytes beside 2 workflows, and %d beside 400", few, many)
 		}
 	})
 }
