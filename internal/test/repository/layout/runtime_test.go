@@ -33,6 +33,9 @@ var reachIntoGo = map[string][]string{
 	"internal/base/flat/flat.go":   {memory},
 	"internal/base/flat/layout.go": {memory},
 
+	// A stream shares the encoding of a topic's events only if its iterator is the subscription itself, and Go does not compare functions.
+	"internal/call/stream/encoding.go": {memory},
+
 	// The results and errors of steps are stored with their private fields.
 	"internal/task/process/cause_value.go": {memory},
 	"internal/task/stepresult/read.go":     {memory},
