@@ -18,7 +18,7 @@ import (
 
 func page(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(usermodule.Checkout(t), "docs", "compatibility.md"))
+	text, err := os.ReadFile(filepath.Join(usermodule.Checkout(t), "docs", "upgrading.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func TestVersionsAgree(t *testing.T) {
 	last := ""
 	for _, r := range All(t) {
 		if row := fmt.Sprintf("\n| %s | `%s` |", r.Version, r.Commit); !strings.Contains(text, row) {
-			t.Errorf("docs/compatibility.md has no row %q", row)
+			t.Errorf("docs/upgrading.md has no row %q", row)
 		}
 		number, err := strconv.ParseUint(r.Protocol, 10, 32)
 		name := protocol.Version(number).String()
@@ -42,11 +42,11 @@ func TestVersionsAgree(t *testing.T) {
 		last = r.Protocol
 	}
 	if !strings.Contains(text, "\n| v"+protocol.Release+" |") {
-		t.Errorf("docs/compatibility.md has no row for v%s", protocol.Release)
+		t.Errorf("docs/upgrading.md has no row for v%s", protocol.Release)
 	}
 }
 
-// TestPackagesAreListed checks that docs/compatibility.md names exactly the packages that a program can import.
+// TestPackagesAreListed checks that docs/upgrading.md names exactly the packages that a program can import.
 func TestPackagesAreListed(t *testing.T) {
 	var listed []string
 	for _, row := range regexp.MustCompile(`(?m)^\| (packages for [^|]*|engine )\|.*`).FindAllString(page(t), -1) {
@@ -61,12 +61,12 @@ func TestPackagesAreListed(t *testing.T) {
 git ls-files link metadata state | sed -n 's|/go.mod$||p'`))
 	for _, name := range importable {
 		if !slices.Contains(listed, name) {
-			t.Errorf("programs can import %s: move it to internal, or list it in docs/compatibility.md", name)
+			t.Errorf("programs can import %s: move it to internal, or list it in docs/upgrading.md", name)
 		}
 	}
 	for _, name := range listed {
 		if !slices.Contains(importable, name) {
-			t.Errorf("docs/compatibility.md lists %s, which is no package", name)
+			t.Errorf("docs/upgrading.md lists %s, which is no package", name)
 		}
 	}
 }

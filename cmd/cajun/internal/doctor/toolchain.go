@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
 )
 
-// patchedGo is the oldest release of Go without known vulnerabilities. docs/compatibility.md names it, too.
+// patchedGo is the oldest release of Go without known vulnerabilities. docs/upgrading.md names it, too.
 const patchedGo = "go1.27.3"
 
 // adviseToolchain returns advice if the go command builds the module in a folder with a vulnerable release. That is no finding, because

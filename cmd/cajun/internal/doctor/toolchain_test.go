@@ -25,11 +25,11 @@ func TestAdviseRelease(t *testing.T) {
 }
 
 func TestManualNamesPatchedGo(t *testing.T) {
-	page, err := os.ReadFile("../../../../docs/compatibility.md")
+	page, err := os.ReadFile("../../../../docs/upgrading.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if name := "Go " + strings.TrimPrefix(patchedGo, "go"); !strings.Contains(string(page), name) {
-		t.Errorf("docs/compatibility.md does not name %s", name)
+		t.Errorf("docs/upgrading.md does not name %s", name)
 	}
 }
