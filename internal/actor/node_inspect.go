@@ -182,16 +182,19 @@ type Inspection struct {
 	State []byte
 }
 
-// InspectWork is Inspect without the fields Queues and State.
+// InspectWork is Inspect without the fields Queues and State, and with only the first timers.
 func (in Inspector) InspectWork(ctx context.Context, id state.Actor) (Inspection, *rpc.Failure) {
 	s := in.served(id.Shard)
 	if s == nil {
 		return Inspection{}, in.notOwner(id.Shard.Kind, id.Shard.Number)
 	}
-	return in.inspectWork(ctx, s, id)
+	return in.inspectWork(ctx, s, id, s.stored.LoadWithFirstTimers)
 }
 
-func (in Inspector) inspectWork(ctx context.Context, s *Shard, id state.Actor) (Inspection, *rpc.Failure) {
+// storedLoader reads a copy of what the state store has of an actor.
+type storedLoader func(ctx context.Context, key string) (*journal.Actor, error)
+
+func (in Inspector) inspectWork(ctx context.Context, s *Shard, id state.Actor, load storedLoader) (Inspection, *rpc.Failure) {
 	found := Inspection{Status: Status{Kind: id.Shard.Kind, Key: id.Key, Shard: id.Shard.Number}}
 	if a := in.find(id); a != nil {
 		found.Status = a.status()
@@ -203,19 +206,21 @@ func (in Inspector) inspectWork(ctx context.Context, s *Shard, id state.Actor) (
 	if in.journal == nil {
 		return found, nil
 	}
+	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
+	defer cancel()
 	var err error
-	found.Stored, err = s.readStored(ctx, id.Key)
+	found.Stored, err = load(ctx, id.Key)
 	if err != nil {
 		return found, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
 	}
 	return found, nil
 }
 
-// readStored reads a copy of what the state store has of an actor.
+// readStored reads a copy of what the state store has of an actor, with only the first timers.
 func (s *Shard) readStored(ctx context.Context, key string) (*journal.Actor, error) {
 	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
 	defer cancel()
-	return s.stored.Load(ctx, key)
+	return s.stored.LoadWithFirstTimers(ctx, key)
 }
 
 // Inspect reads everything about an actor whose shard this node serves. The actor need not be in memory, and Inspect
@@ -225,7 +230,7 @@ func (in Inspector) Inspect(ctx context.Context, id state.Actor) (Inspection, *r
 	if s == nil {
 		return Inspection{}, in.notOwner(id.Shard.Kind, id.Shard.Number)
 	}
-	found, fail := in.inspectWork(ctx, s, id)
+	found, fail := in.inspectWork(ctx, s, id, s.stored.Load)
 	if found.Stored == nil {
 		return found, fail
 	}
@@ -268,9 +273,7 @@ func (in Inspector) Headers(ctx context.Context, id state.Actor) (collection.Hea
 	if len(s.kind.collections) == 0 {
 		return nil, nil
 	}
-	ctx, cancel := context.WithTimeout(ctx, loadTimeout)
-	defer cancel()
-	stored, err := s.stored.Load(ctx, id.Key)
+	stored, err := s.readStored(ctx, id.Key)
 	if err != nil {
 		return nil, rpc.Unavailable("the stored data of the actor cannot be read now: %v", err).WithCause(err)
 	}

@@ -18,7 +18,7 @@ func WithFirstRows(ctx context.Context) context.Context {
 	}})
 }
 
-// withFirstTimers is WithFirstRows for the owner of an actor, which also reads timers on demand.
+// withFirstTimers is WithFirstRows for a reader that also reads timers on demand.
 func withFirstTimers(ctx context.Context) context.Context {
 	first := *state.FirstRowsFrom(WithFirstRows(ctx))
 	first.Prefixes = append(first.Prefixes, timerRow)
