@@ -17,7 +17,7 @@ const unusedInPlots = [
   [/\bselect\.show\b/g, "false"], // selecting and zooming with the mouse
   [/^\t+(onMouse\(|events\.)(mousedown|dblclick)\b.*$|^\tevents\.mouseup =.*$/gm, ""],
   [/^\tuPlot\.(join|tzDate) .*$/gm, ""], // helpers for programs
-  [/(?<=\(|&& )(showLegend|legend\.live|multiValLegend|cursorFocus|cursorOnePt)\b(?! =)/g, "false"], // its own legend, and focused lines
+  [/(?<=\(|&& )(showLegend|multiValLegend|cursorFocus|cursorOnePt)\b(?! =)/g, "false"], // its own legend, and focused lines
 ]
 
 // smaller removes what the minifier keeps: the white space within templates, and these features.
