@@ -17,8 +17,9 @@ type parking struct {
 	passes []*parkedPass
 	// kept is nil unless one of them is for the next run, see resume.go.
 	kept *kept
-	// checks counts the turns that may be checking conditions now.
-	checks int
+	// checks counts the turns that may be checking conditions now. mustRelease is true if they have postponed releaseParked.
+	checks      int
+	mustRelease bool
 }
 
 // parkedPass is a pass that waits for its end.
@@ -96,7 +97,8 @@ func closeParked(code *parkedPass) (misuse error) {
 // releaseParked lets the parked code end that is not kept, and has no registered condition. That is all code of a process that has left memory.
 // p.mu is held.
 func (p *Process) releaseParked() {
-	if len(p.parking.passes) == 0 || p.parking.checks > 0 {
+	p.parking.mustRelease = p.parking.checks > 0
+	if len(p.parking.passes) == 0 || p.parking.mustRelease {
 		return
 	}
 	hasLeft := p.byKey[p.Key][p.Number] != p || p.Context.Err() != nil
@@ -146,5 +148,7 @@ func (p *Process) endChecks() {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.parking.checks--
-	p.releaseParked()
+	if p.parking.mustRelease {
+		p.releaseParked()
+	}
 }
