@@ -3,6 +3,7 @@ package journal
 import (
 	"cmp"
 	"context"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -194,6 +195,22 @@ func (a *Actor) IncompleteLogs() (numbers []uint64) {
 		}
 	}
 	return numbers
+}
+
+// OpenSteps calls yield for each stored step of a process that has not ended, in no particular order. It visits few others.
+func (a *Actor) OpenSteps(process uint64) iter.Seq2[string, *statev1.Step] {
+	a.assertLocked()
+	names := maps.Keys(a.steps[process])
+	if l := a.longLogOf(process); l != nil {
+		names = maps.Keys(l.needed)
+	}
+	return func(yield func(string, *statev1.Step) bool) {
+		for name := range names {
+			if s := a.items.Step(process, name); s.GetEndedNanos() == 0 && !yield(name, s) {
+				return
+			}
+		}
+	}
 }
 
 // HasCompleteLog reports whether all steps of a process are in memory.

@@ -69,14 +69,16 @@ func DescribeDeadStart(row *statev1.StoredTask) *statev1.ProcessStatus {
 
 // presentStep returns the name of the open step that has failed most often, or else of the one that has begun last. It is "" without any.
 func (s *Processes) presentStep(key string, number uint64, row *statev1.StoredTask, j *journal.Actor) (present string) {
-	steps := make(map[string]*statev1.Step)
+	stored := func(name string) *statev1.Step { return j.Step(number, name) }
+	steps := maps.Collect(j.OpenSteps(number))
 	for name, began := range s.Running(key)[number] {
-		steps[name] = &statev1.Step{BeganNanos: began} // the begin of a Turn is stored with its end
+		if stored(name) == nil { // the begin of a Turn is stored with its end
+			steps[name] = &statev1.Step{BeganNanos: began}
+		}
 	}
-	maps.Insert(steps, j.Steps(number))
 
 	for name, step := range steps {
-		if step.GetEndedNanos() != 0 || HasBranches(step.GetKind()) || IsCancelled(step, row, in(steps)) {
+		if HasBranches(step.GetKind()) || IsCancelled(step, row, stored) {
 			continue
 		}
 		best := steps[present]

@@ -25,7 +25,7 @@ func TestLogOfDeadLetterHasNoKey(t *testing.T) {
 func TestDeadLetterThatWaitsIsNotNew(t *testing.T) {
 	r, writer := newRules(t)
 	reports := 0
-	r.Outbox.Logger, r.Outbox.DeadLetter = slog.New(slog.DiscardHandler), func(*statev1.Message, string) { reports++ }
+	r.Outbox.Logger, r.Outbox.DeadLetter = slog.New(slog.DiscardHandler), func(string, *statev1.Message, string) { reports++ }
 	row := &statev1.StoredTask{Message: &statev1.Message{Kind: r.Kind, Key: r.Key}, Retry: &statev1.RetryState{Attempts: 1, RetryNanos: 1}}
 	writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{r.NewDeadLetter(1, row)}})
 	if changes := r.AfterFailure(Attempt{Inbox: 1}, &attempt.Failure{Waits: true}); len(changes) != 1 || reports != 1 {
