@@ -44,15 +44,6 @@ func (r *Reader) nextRow() (isRecord bool, _ *Error) {
 		at := max(0, slices.IndexFunc(c.cells, func(c cell) bool { return r.checkText(c.text) != "" }))
 		return false, r.cellFault(at, c.cells[at].text, errors.New(r.checkText(text)))
 	}
-	for at, v := range c.cells {
-		isUnused := at >= len(c.layout.columns) || !c.layout.columns[at].isUsed()
-		if isUnused {
-			continue
-		}
-		if problem := r.checkMixed(v.text, line); problem != nil {
-			return false, problem
-		}
-	}
 	if problem := r.checkWidth(line); problem != nil {
 		return false, problem
 	}

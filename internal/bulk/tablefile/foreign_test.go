@@ -14,28 +14,36 @@ func checkForms(t *testing.T, forms [][3]string) {
 	}
 }
 
-func TestMixedEncodings(t *testing.T) {
+func TestEncodings(t *testing.T) {
 	const western = "--encoding windows-1252"
+	const little, big = "k\x00e\x00y\x00\n\x00\xe9\x00\n\x00", "\x00k\x00e\x00y\x00\n\x00\xe9\x00\n"
 	checkForms(t, [][3]string{
-		{"key,name\nJ\xf6rg,Müller\n", western, "line 2` … `mixes"},
-		{"key,name\na,J\xf6rg\nb,Dvořak\n", western, "line 3` … `mixes"},
-		{"key,name\na,J\xf6rg\nb,王\n", western, "line 3` … `mixes"},
-		{"key,name\na,\xc8\xe2\xe0\xed\nb,Пётр\n", "--encoding windows-1251", "line 3` … `mixes"},
-		{"key,name\n" + strings.Repeat("a,x\n", chunkSize/4) + "b,Müller\n", western, "line 16386` … `mixes"},
-		{"{\"key\":\"J\xf6rg\",\"name\":\"Müller\"}\n", western, "line 1` … `mixes"},
-		{"key,name\n" + strings.Repeat("a,x\n", 100) + "\x00b\x00,\x00B\x00o\x00\n", "", "line 102` … `mixes"},
 		{"key,name\n\xe9,\x84Gru\xdf\x93\nb,Fu\xdf\x85\n", western, `é {"name":"„Gruß“"} b {"name":"Fuß…"}`},
-		{"key,name\n\xe9,ü\n", western + " --exact", `é {"name":"Ã¼"}`},
-		{"key,name\n\xe9,ü\n", western + " --ignore name", `é {}`},
-	})
+		{"key\n\xc8\xe2\xe0\xed\n", "--encoding windows-1251", "Иван {}"},
+		{"key\n\x89\xa4\n", "--encoding shift_jis", "王 {}"},
+		{"key\n\uFFFD\n", "--encoding UTF-8", "\uFFFD {}"},
+		{bom + bom + "key\né\n", "", "é {}"},
+		{bom + "key\né\n", western, "é {}"},
+		{"\xff\xfe" + little, western, "é {}"},
+		{"\xfe\xff" + big, "", "é {}"},
+		{big, "--encoding utf-16be", "é {}"},
 
-	r, err := Open(strings.NewReader("key\n\xe9\n5 μm\n6 μm\n"), customers(t), Options{Encoding: "windows-1252"})
-	for err == nil {
-		_, err = r.Next()
-	}
-	if notes := r.Notes(); len(notes) != 1 || !strings.HasPrefix(notes[0], "Line 3 has a value that could also be UTF-8") {
-		t.Errorf("the notes are %q", notes)
-	}
+		{little, "--exact", "line 1` … `--encoding"},
+		{"\n\x00" + little, "--exact", "line 1` … `--encoding"},
+		{little, western, "line 1` … `--encoding"},
+		{little, "--encoding utf-16be", "line 1` … `--encoding"},
+		{big, "", "line 1` … `--encoding"},
+		{"\xff\xfe\x00\x00k\x00\x00\x00", "", "line 1` … `--encoding"},
+		{"{\x00}\x00", "", "line 1` … `--encoding"},
+		{bom + "key\n\xe9\n", western, "line 2` … `not UTF-8"},
+		{"key\n\x81\n", western, "line 2` … `--encoding"},
+		{"key,name\nJ\xf6rg,Müller\n", "", "line 2` … `--encoding"},
+		{"{\"key\":\"J\xf6rg\"}\n", "", "line 1` … `--encoding"},
+		{"key,name\n" + strings.Repeat("a,x\n", 100) + "\x00b\x00,\x00B\x00o\x00\n", "", "line 102` … `--encoding"},
+		{"name,key\n\x00,a\n", "--exact", `a {"name":"\u0000"}`},
+		{"key\na\n", "--encoding ansi", "--encoding` … `unknown"},
+		{"key\na\n", "--encoding utf-32", "--encoding` … `unknown"},
+	})
 }
 
 func TestMissingAndUndeclaredValues(t *testing.T) {

@@ -29,7 +29,7 @@ func (r *Reader) readHeader() error {
 	}
 	best := r.findHeader(delimiters)
 	if best.known == 0 {
-		return fault(r.line, "no header names the key or one of the fields %s: add a header, or name the columns with --key and --column, or add --delimiter. "+
+		return fault(r.line, "no header names the key or one of the fields %s: add a header, or name the columns with --key and --column, or add --delimiter or --encoding. "+
 			"At most %d lines can be above the header, which has to end in the first %d MiB, and can have %d columns",
 			fieldList(r.target.Message), MaxTitleLines, sampleSize>>20, MaxColumns)
 	}

@@ -42,13 +42,6 @@ func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 	if reason := r.checkText(text); reason != "" {
 		return false, fault(line, "%s", reason)
 	}
-	if r.toBytes != nil {
-		for value := range strings.SplitSeq(text, `"`) {
-			if problem := r.checkMixed(value, line); problem != nil {
-				return false, problem
-			}
-		}
-	}
 	j.copied = append(j.copied[:0], text...)
 	if text[0] != '{' || !json.Valid(j.copied) {
 		err := checkFinite(j.copied)

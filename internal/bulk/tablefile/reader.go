@@ -27,8 +27,6 @@ type Reader struct {
 
 	record Record
 	notes  []string
-	// mayBeMixed is true after the note of checkMixed.
-	mayBeMixed bool
 	// late has the faults that the end of the file has shown. stop is the result after them.
 	late []*Error
 	stop error

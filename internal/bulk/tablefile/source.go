@@ -3,6 +3,7 @@ package tablefile
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -10,9 +11,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/ianaindex"
 	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 const (
@@ -20,6 +21,8 @@ const (
 	// sampleSize is the part of a file in which the reader looks for the header and the format.
 	sampleSize = 1 << 20
 	bom        = "\xef\xbb\xbf"
+
+	zeroBytes = "the text has zero bytes: save the file as UTF-8, or name its encoding, as in --encoding utf-16le"
 )
 
 // source is the text of a file as UTF-8. The text is a string, so that values need no copies.
@@ -30,37 +33,49 @@ type source struct {
 	text  string
 	line  int
 	isEnd bool
-	// isDecoded is true if the file has another encoding. hasMark is true if it begins with a byte order mark.
+	// isDecoded is true if the file is not UTF-8. hasMark is true if it begins with a byte order mark.
 	isDecoded, hasMark bool
-	// toBytes returns a text as the file has it. It is nil unless the encoding has one byte for a character.
-	toBytes *encoding.Encoder
 }
 
+// newSource reads a file in the encoding of its byte order mark, or else in the named one, or else in UTF-8.
 func newSource(file io.Reader, name string) (*source, error) {
+	named, err := ianaindex.IANA.Encoding(cmp.Or(name, "utf-8"))
+	if err != nil || named == nil {
+		return nil, fmt.Errorf("--encoding %.40q is unknown: use an IANA name such as windows-1252, iso-8859-15 or utf-16le, or save the file as UTF-8", name)
+	}
+	var decoder transform.Transformer = named.NewDecoder()
+	if named == unicode.UTF8 {
+		decoder = transform.Nop // it keeps invalid bytes for checkText
+	}
+
 	in := bufio.NewReaderSize(file, chunkSize)
 	start, err := in.Peek(chunkSize)
 	if err != nil && !errors.Is(err, io.EOF) {
 		return nil, err
 	}
-	other, err := encodingOf(start, name)
-	if err != nil {
-		return nil, err
+	if IsPacked(start) {
+		return nil, fault(1, "the file is a workbook, an archive or another binary file: unpack it, or save it as CSV")
 	}
-	s := &source{in: in, line: 1, isDecoded: other != nil}
-	if other != nil {
-		s.in = other.NewDecoder().Reader(in)
+	marksUTF8 := bytes.HasPrefix(start, []byte(bom))
+	marksUTF16 := bytes.HasPrefix(start, []byte("\xff\xfe")) || bytes.HasPrefix(start, []byte("\xfe\xff"))
+	s := &source{
+		in:        transform.NewReader(in, unicode.BOMOverride(decoder)),
+		line:      1,
+		isDecoded: marksUTF16 || (named != unicode.UTF8 && !marksUTF8),
+		hasMark:   marksUTF8 || marksUTF16,
 	}
-	if other != nil && !strings.HasPrefix(fold(name), "utf") && name != "" {
-		s.toBytes = other.NewEncoder()
-	}
+
 	for len(s.text) < sampleSize && !s.isEnd {
 		if err := s.fill(); err != nil {
 			return nil, err
 		}
 	}
-	for strings.HasPrefix(s.text, bom) {
-		s.text = s.text[len(bom):]
-		s.hasMark = true
+	s.text = strings.TrimLeft(s.text, bom) // some programs add a mark to a text that has one
+
+	// No title or header has a zero byte, even with --exact.
+	top := strings.TrimLeft(s.text, "\r\n")
+	if strings.Contains(top[:lineSize(top, true)], "\x00") {
+		return nil, fault(1, zeroBytes)
 	}
 	return s, nil
 }
@@ -69,53 +84,6 @@ func newSource(file io.Reader, name string) (*source, error) {
 func IsPacked(start []byte) bool {
 	marks := []string{"PK\x03\x04", "\xd0\xcf\x11\xe0", "\x1f\x8b", "\x28\xb5\x2f\xfd", "\xfd7zXZ", "7z\xbc\xaf", "BZh91AY", "PAR1\x15", "PGCOPY\n\xff"}
 	return slices.ContainsFunc(marks, func(mark string) bool { return bytes.HasPrefix(start, []byte(mark)) })
-}
-
-// encodingOf returns nil for UTF-8. Nothing in a file proves an encoding with one byte for a character, so the user has to name it.
-func encodingOf(start []byte, name string) (encoding.Encoding, error) {
-	has := func(mark string) bool { return bytes.HasPrefix(start, []byte(mark)) }
-	var zeros [2]int
-	for i, c := range start[:min(len(start), 256)] {
-		if c == 0 {
-			zeros[i%2]++
-		}
-	}
-	var found encoding.Encoding
-	switch many := min(len(start), 256) / 8; {
-	case IsPacked(start):
-		return nil, fault(1, "the file is a workbook, an archive or another binary file: unpack it, or save it as CSV")
-	case has("\xff\xfe\x00\x00") || (zeros[0] > many && zeros[1] > many):
-		return nil, fault(1, "the file is UTF-32 or no text: save it as UTF-8")
-	case has("\xff\xfe") || zeros[1] > many:
-		found = unicode.UTF16(unicode.LittleEndian, unicode.IgnoreBOM)
-	case has("\xfe\xff") || zeros[0] > many:
-		found = unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)
-	}
-	switch key := fold(name); {
-	case name == "", key == "utf8" && found == nil, strings.HasPrefix(key, "utf16") && found != nil:
-		return found, nil
-	case found != nil, strings.HasPrefix(key, "utf"), isUTF8(start):
-		return nil, fault(1, "the file is not in the encoding %.40q: remove --encoding", name)
-	}
-	return namedEncoding(name)
-}
-
-// isUTF8 reports whether the beginning of a file is UTF-8 with more than ASCII.
-func isUTF8(start []byte) bool {
-	if len(start) == chunkSize {
-		start = start[:bytes.LastIndexAny(start, "\r\n")+1]
-	}
-	return utf8.Valid(start) && utf8.RuneCount(start) < len(start)
-}
-
-func namedEncoding(name string) (encoding.Encoding, error) {
-	key := strings.NewReplacer("latin1", "iso88591", "cp125", "windows125", "cp", "ibmcodepage").Replace(fold(name))
-	for _, e := range charmap.All {
-		if fold(fmt.Sprint(e)) == key {
-			return e, nil
-		}
-	}
-	return nil, fmt.Errorf("--encoding %.40q is unknown: use a name such as windows-1252, iso-8859-15 or macintosh, or save the file as UTF-8", name)
 }
 
 // fill reads more text. It doubles a long one, so that nobody scans a line often.
@@ -171,11 +139,11 @@ func behindBreak(text string, at int, isEnd bool) int {
 func (r *Reader) checkText(text string) string {
 	switch {
 	case r.isDecoded && strings.Contains(text, "\uFFFD"):
-		return "the text has bytes that its encoding does not have: if the file is not cut off, save it as UTF-8"
+		return "the text has bytes that its encoding does not have: if the file is not cut off, save it as UTF-8, or name the right one with --encoding"
 	case !utf8.ValidString(text):
 		return "the text is not UTF-8: if the file is not cut off, save it as UTF-8, or name its encoding, as in --encoding windows-1252"
-	case 3*strings.Count(text, "\x00") > len(text) && !r.options.Exact:
-		return "the text has as many zero bytes as UTF-16, so the file mixes encodings: save all lines as UTF-8, or add --exact if the bytes are meant"
+	case strings.Contains(text, "\x00") && !r.options.Exact:
+		return zeroBytes + ", or add --exact if the bytes are meant"
 	}
 	return ""
 }

@@ -89,7 +89,7 @@ func (o *Options) Bind(flags Flags) {
 	flags.IntSliceVar(&o.SkipLines, "skip-line", nil, "skip this `line` number, such as a totals row")
 	flags.StringVar(&o.Format, "format", "", "file `format`: csv, jsonl, or psql (the text format of \\copy)")
 	flags.StringVar(&o.Delimiter, "delimiter", "", "column delimiter: a `character`, or tab")
-	flags.StringVar(&o.Encoding, "encoding", "", "file `encoding` if not UTF-8 or UTF-16, such as windows-1252")
+	flags.StringVar(&o.Encoding, "encoding", "", "file `encoding` if not UTF-8 and without a byte order mark, such as windows-1252")
 	flags.StringVar(&o.Dates, "dates", "", "field `order` of dates such as 03/04/2026: dmy or mdy")
 	flags.StringVar(&o.Zone, "zone", "", "time `zone` for timestamps without one, such as UTC or Europe/Berlin")
 	flags.StringVar(&o.Decimal, "decimal", "", "decimal `separator`: point or comma")

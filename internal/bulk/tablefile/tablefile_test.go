@@ -137,7 +137,6 @@ func TestFurtherForms(t *testing.T) {
 		{"key,since\na,2026-03-29 02:30\n", "--zone Europe/Berlin", "line 2` … `skip"},
 		{"key,plan\na,free-\n", "", "line 2` … `PLAN_FREE"},
 		{"key,grace\na,1 mon\n", "", "line 2` … `fixed length"},
-		{"key\né\n", "--encoding latin1", "line 1` … `remove --encoding"},
 		{"\xff\xfek\x00e\x00y\x00\n\x00a\x00b", "", "line 2` … `cut off"},
 		{"key,name\na," + strings.Repeat("x", MaxLine) + "\n", "", "line 2` … `4 MiB"},
 		{"key\n" + strings.Repeat("x", MaxKey+1) + "\n", "", "line 2` … `512"},
