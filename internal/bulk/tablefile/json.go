@@ -3,10 +3,12 @@ package tablefile
 import (
 	"bytes"
 	"encoding/json"
+	"encoding/json/jsontext"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"google.golang.org/protobuf/encoding/protojson"
 	"google.golang.org/protobuf/encoding/protowire"
@@ -15,6 +17,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/base/invariant"
 )
 
 // This file encodes lists, maps and messages. Package protojson does not read the JSON of the SQL views, or names and values in the forms
@@ -43,56 +46,41 @@ func checkFinite(text []byte) error {
 		`"NaN" also needs --exact`, syntax.Offset)
 }
 
-// nextValue returns the next value of an array or an object, or "" at its end.
-func nextValue(text string) (value, rest string) {
-	for text[0] <= ' ' || text[0] == ',' || text[0] == ':' {
-		text = text[1:]
-	}
-	for at, depth := 0, 0; ; at++ {
-		switch c := text[at]; {
-		case c == '"':
-			for at++; text[at] != '"'; at++ {
-				if text[at] == '\\' {
-					at++
-				}
-			}
-			if depth == 0 {
-				return text[:at+1], text[at+1:]
-			}
-		case c == '{' || c == '[':
-			depth++
-		case depth == 0 && (c == '}' || c == ']' || c == ',' || c <= ' '):
-			return text[:at], text[at:]
-		case c == '}' || c == ']':
-			depth--
-			if depth == 0 {
-				return text[:at+1], text[at+1:]
-			}
-		}
-	}
+// divider is a decoder with its input.
+type divider struct {
+	jsontext.Decoder
+	in strings.Reader
 }
 
-// nextMember returns the next member of an object. The value is "" at its end.
-func nextMember(text string) (name, value, rest string, err error) {
-	name, rest = nextValue(text)
-	if name == "" {
-		return "", "", rest, nil
+var dividers = sync.Pool{New: func() any { return new(divider) }}
+
+// jsonParts returns the elements of a valid array, or the names and the values of a valid object in turns.
+func jsonParts(text string) []string {
+	d := dividers.Get().(*divider)
+	defer dividers.Put(d)
+	d.in.Reset(text)
+	d.Reset(&d.in, jsontext.AllowDuplicateNames(true), jsontext.AllowInvalidUTF8(true))
+	parts := make([]string, 0, 16)
+	_, err := d.ReadToken()
+	for err == nil && d.PeekKind() != ']' && d.PeekKind() != '}' {
+		var value jsontext.Value
+		value, err = d.ReadValue()
+		end := int(d.InputOffset())
+		parts = append(parts, text[end-len(value):end])
 	}
-	value, rest = nextValue(rest)
-	name, err = jsonString(name)
-	return name, value, rest, err
+	invariant.Check(err == nil, "JSON is validated before it is divided")
+	return parts
 }
 
 func jsonString(raw string) (string, error) {
 	if !strings.Contains(raw, `\`) {
 		return raw[1 : len(raw)-1], nil
 	}
-	var text string
-	err := json.Unmarshal([]byte(raw), &text)
-	if n := strings.Count(text, "\uFFFD"); n > 0 && n > strings.Count(raw, "\uFFFD")+strings.Count(strings.ToLower(raw), `\ufffd`) {
-		err = errors.New(`the text has a half of a character, such as \ud83d: correct it`)
+	text, err := jsontext.AppendUnquote(nil, raw)
+	if err != nil {
+		return "", errors.New(`the text has a half of a character, such as \ud83d: correct it`)
 	}
-	return text, err
+	return string(text), nil
 }
 
 // hasOwnJSON reports whether the JSON of a message is not an object with its fields.
@@ -146,7 +134,7 @@ func (e *encoder) appendComposite(out []byte, f *field, c cell) ([]byte, error) 
 		return nil, fmt.Errorf(`the field %s is a list: write it like ["a","b"]`, f.Name())
 	}
 	var items []cell
-	for value, rest := nextValue(text[1:]); value != ""; value, rest = nextValue(rest) {
+	for _, value := range jsonParts(text) {
 		items = append(items, cell{value, asJSON})
 	}
 	return e.appendList(out, f, items)
@@ -244,13 +232,8 @@ func (e *encoder) appendMap(out []byte, f *field, object string) (_ []byte, err 
 		return nil, fmt.Errorf(`the field %s is a map: write it like {"a":1}`, f.Name())
 	}
 	seen := make(map[string]bool)
-	for rest := object[1:]; ; {
-		var name, value string
-		name, rest = nextValue(rest)
-		if name == "" {
-			return out, nil
-		}
-		value, rest = nextValue(rest)
+	for member := range slices.Chunk(jsonParts(object), 2) {
+		name, value := member[0], member[1]
 		out = protowire.AppendTag(out, f.number, protowire.BytesType)
 		start := len(out)
 		out, err = e.appendElement(out, e.fieldOf(f.MapKey()), cell{name, asJSON})
@@ -267,6 +250,7 @@ func (e *encoder) appendMap(out []byte, f *field, object string) (_ []byte, err 
 		}
 		out = insertSize(out, start)
 	}
+	return out, nil
 }
 
 // appendMessage appends one message with its tag.
@@ -307,11 +291,11 @@ func (e *encoder) appendWellKnown(out []byte, d protoreflect.MessageDescriptor, 
 
 func (e *encoder) appendMembers(out []byte, m protoreflect.MessageDescriptor, object string) (_ []byte, err error) {
 	var named, set []*field
-	for rest := object[1:]; ; {
-		var name, value string
-		name, value, rest, err = nextMember(rest)
-		if err != nil || value == "" {
-			return out, err
+	for member := range slices.Chunk(jsonParts(object), 2) {
+		value := member[1]
+		name, err := jsonString(member[0])
+		if err != nil {
+			return nil, err
 		}
 		paths := slices.DeleteFunc(findPaths(m, name), func(p path) bool { return len(p) > 1 })
 		if len(paths) != 1 && slices.Contains(e.options.Ignore, name) {
@@ -339,4 +323,5 @@ func (e *encoder) appendMembers(out []byte, m protoreflect.MessageDescriptor, ob
 			}
 		}
 	}
+	return out, nil
 }

@@ -80,14 +80,11 @@ func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 // flatten makes a column of each member of an object. It enters a message, because a field that is absent there is not named either.
 func (r *Reader) flatten(prefix, object string) *Error {
 	j := r.lines
-	for rest := object[1:]; ; {
-		var name, value string
-		var err error
-		name, value, rest, err = nextMember(rest)
+	for member := range slices.Chunk(jsonParts(object), 2) {
+		value := member[1]
+		name, err := jsonString(member[0])
 		if err != nil {
 			return fault(0, "%v", err)
-		} else if value == "" {
-			return nil
 		}
 		name = prefix + name
 		b, err := r.bindMember(name)
@@ -114,6 +111,7 @@ func (r *Reader) flatten(prefix, object string) *Error {
 		}
 		j.columns, j.cells, j.signature = append(j.columns, b), append(j.cells, cell{value, asJSON}), append(append(j.signature, name...), 0)
 	}
+	return nil
 }
 
 func (r *Reader) bindMember(name string) (*binding, error) {

@@ -15,11 +15,16 @@ func unwrapMongo(c cell, isText bool) cell {
 	if c.form != asJSON || c.text[0] != '{' {
 		return c
 	}
-	name, value, rest, err := nextMember(c.text[1:])
-	if err != nil || value == "" || strings.TrimSpace(rest) != "}" {
+	parts := jsonParts(c.text)
+	if len(parts) != 2 {
+		return c
+	}
+	name, err := jsonString(parts[0])
+	if err != nil {
 		return c
 	}
 
+	value := parts[1]
 	inner := cell{value, asJSON}
 	switch name {
 	case "$oid", "$uuid":
