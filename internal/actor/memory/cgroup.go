@@ -9,6 +9,8 @@ import (
 )
 
 // This file reads what Linux tells about the memory of the process. Other systems do not have these files, so the results are 0.
+//
+// It does not use automemlimit, which reports no limit for a cgroup with only memory.high, and which every program would link.
 
 // noCgroupLimit is the smallest value that means no limit. Version 1 of cgroups has no word for that, and shows a huge number.
 const noCgroupLimit = 1 << 62

@@ -1,6 +1,6 @@
 // Package sorted has a set whose items are in order.
 //
-// It uses no library, because every program would have to download that, and because a node has thousands of sets with few items.
+// It does not use tidwall/btree, because every program would link that, and because its sets need more memory. A node has thousands of them.
 package sorted
 
 import (

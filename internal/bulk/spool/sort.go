@@ -20,6 +20,8 @@ const (
 
 // Sorter orders records by the bytes of their keys. Records with equal keys keep their order. Call Add for all records, then Sort,
 // then Next until io.EOF, and always Close. It needs up to twice the size of the records on disk.
+//
+// It does not use lanrat/extsort, which limits the number of records in memory but not their bytes. Large records then fill the memory.
 type Sorter struct {
 	folder        string
 	memory, fanIn int

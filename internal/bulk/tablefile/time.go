@@ -16,6 +16,8 @@ const (
 )
 
 // scanner takes the parts of a time from a text. It remembers if one is missing.
+//
+// time.ParseInLocation gives wrong times without an error: it moves one that the zone skips, and reads an unknown zone such as EST as UTC.
 type scanner struct {
 	rest     string
 	isBroken bool

@@ -12,6 +12,8 @@ import (
 const maxTypeDepth = 32
 
 // typeFinder finds the types of expressions from the project's declarations, with its generated code. It knows no other modules.
+//
+// Package go/types knows the result of a step only from the compiled imports. It would miss findings in a project that does not build yet.
 type typeFinder struct {
 	project *project
 	parsed  map[string][]codeFile // by folder
