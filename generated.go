@@ -8,10 +8,10 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/base/queuespec"
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/call/stream"
+	"github.com/cajun-go/cajun/internal/spec/queuespec"
+	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/stream"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

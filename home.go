@@ -5,8 +5,8 @@ import (
 	"io"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/homeclient"
-	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/admin/homeclient"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // Home represents all actors with the same home, which is the partition key that co-locates a tenant's actors. Its methods correspond to

@@ -3,12 +3,12 @@ package cajun
 import (
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/task/attempt"
-	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/runtime/task/attempt"
+	"github.com/cajun-go/cajun/runtime/task/process"
+	"github.com/cajun-go/cajun/runtime/task/storedtask"
 )
 
 // TestConstantsMatchEngine checks the values and types of the constants. This package repeats them as literals, so that go doc

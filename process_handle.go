@@ -7,8 +7,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // ProcessHandle refers to the latest workflow of one method of one actor. With the option once, the actor and the method are the ID of the

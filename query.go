@@ -6,8 +6,8 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/view/query"
+	"github.com/cajun-go/cajun/internal/query"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // The methods of Query and StateQuery are not inlined, because the compiler wraps each of them several times in each package that

@@ -8,11 +8,11 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/call/stream"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/stream"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // ErrLogRestarted matches the error that [Watch] yields when a log has started over, for example because its actor was deleted. The live

@@ -17,7 +17,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/cajun-go/cajun/bench/tpcc"
-	"github.com/cajun-go/cajun/internal/base/queuespec"
+	"github.com/cajun-go/cajun/internal/spec/queuespec"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 )
 

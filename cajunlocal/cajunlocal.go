@@ -13,7 +13,7 @@ import (
 	"log/slog"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/base/readonly"
+	"github.com/cajun-go/cajun/internal/readonly"
 	"github.com/cajun-go/cajun/internal/store/etcdfolder"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/etcdmeta"

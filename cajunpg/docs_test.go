@@ -13,8 +13,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
-	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/runtime/commit/index"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
 )

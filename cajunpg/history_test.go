@@ -13,12 +13,12 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/runtime/engine"

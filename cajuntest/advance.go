@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/base/invariant"
-	"github.com/cajun-go/cajun/internal/base/nanos"
-	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/commit/transaction"
+	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
+	"github.com/cajun-go/cajun/runtime/commit/transaction"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
 

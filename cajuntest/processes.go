@@ -16,12 +16,12 @@ import (
 	"unicode"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/commit/journal"
-	"github.com/cajun-go/cajun/internal/task/process"
-	"github.com/cajun-go/cajun/internal/task/processlog"
 	"github.com/cajun-go/cajun/processcheck"
+	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/runtime/task/process"
+	"github.com/cajun-go/cajun/runtime/task/processlog"
 	"github.com/cajun-go/cajun/state"
 )
 

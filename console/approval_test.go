@@ -14,10 +14,10 @@ import (
 	"github.com/cajun-go/cajun/internal/approval"
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
+	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/testserver"
-	"github.com/cajun-go/cajun/internal/view/effect"
 )
 
 // earlierEffect is from a program in which no field had debug_redact, and in which the field pin had the name code.

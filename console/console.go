@@ -15,13 +15,13 @@ import (
 	"connectrpc.com/connect/v2/connecthttp"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/console/ui"
+	"github.com/cajun-go/cajun/console/internal/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/base/servertls"
-	"github.com/cajun-go/cajun/internal/call/telemetry"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/internal/servertls"
+	"github.com/cajun-go/cajun/runtime/call/telemetry"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

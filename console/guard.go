@@ -11,8 +11,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/processview"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/admin/processview"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -16,11 +16,11 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/testserver"
-	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -10,8 +10,8 @@ import (
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
 
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

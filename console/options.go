@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"net"
 
-	"github.com/cajun-go/cajun/internal/base/hosts"
-	"github.com/cajun-go/cajun/internal/base/servertls"
+	"github.com/cajun-go/cajun/internal/hosts"
+	"github.com/cajun-go/cajun/internal/servertls"
 )
 
 // Option configures the dashboard.

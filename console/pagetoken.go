@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/spec/column"
 )
 
 // pageTokens encrypts the page tokens that contain keys, so that operators without the permission Data can read further pages.

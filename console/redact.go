@@ -7,7 +7,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	api "github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/spec/column"
 )
 
 // This file removes the data of actors from what operators without the permission Data get.

@@ -7,7 +7,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/spec/column"
 )
 
 // harmless has the texts and bytes in replies that cannot have keys, states or errors of actors, or names that a handler has chosen.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/internal/effect"
 )
 
 func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Proposal, stream connect.ServerStream) error {

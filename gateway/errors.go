@@ -9,7 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // publicError returns the error for clients outside the cluster. It keeps the code and the outcome.

@@ -21,8 +21,8 @@ import (
 	"github.com/cajun-go/cajun/gateway/internal/gen/desk/v1/deskv1cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/state"
 )
 

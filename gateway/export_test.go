@@ -9,7 +9,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // CallKey returns the key under which an actor remembers a call.

@@ -8,8 +8,8 @@ import (
 	"fmt"
 	"net"
 
-	"github.com/cajun-go/cajun/internal/base/hosts"
-	"github.com/cajun-go/cajun/internal/base/servertls"
+	"github.com/cajun-go/cajun/internal/hosts"
+	"github.com/cajun-go/cajun/internal/servertls"
 )
 
 // This file keeps a gateway from serving everybody who can reach it, unless the program asks for that.

@@ -7,8 +7,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/view/effect"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/schema"
 )
 
 // Extension serves another protocol at a path of the gateway. It is for package mcp.

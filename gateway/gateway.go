@@ -13,8 +13,8 @@ import (
 	"golang.org/x/net/netutil"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/base/servertls"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/internal/servertls"
 )
 
 // abortTimeout is how long Close waits for calls after it has canceled them.

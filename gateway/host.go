@@ -3,7 +3,7 @@ package gateway
 import (
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/internal/base/hosts"
+	"github.com/cajun-go/cajun/internal/hosts"
 )
 
 // hostNames contains the host names that a gateway accepts in requests.

@@ -12,8 +12,8 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/internal/schema"
 )
 
 // jsonCodec returns the JSON codec for the messages of a kind. A reply may contain an Any of a type

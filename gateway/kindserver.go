@@ -15,9 +15,9 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/internal/schema"
 )
 
 // compressMin is the minimum size of a compressed reply, in bytes.

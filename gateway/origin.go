@@ -12,7 +12,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/internal/base/hosts"
+	"github.com/cajun-go/cajun/internal/hosts"
 )
 
 // This file decides whether a page comes from the origin to which it sends a request. Behind a proxy, only headers tell that origin.

@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // OutcomeHeader is the response header of a failed call with its outcome: NOT_EXECUTED, NOT_COMMITTED, ANSWERED, KEPT or

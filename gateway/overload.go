@@ -11,8 +11,8 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/schema"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // This file refuses calls before their requests are decoded. In a flood, most requests are refused, so their cost decides how much

@@ -14,7 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/schema"
 )
 
 func startExtensions(h *handler, n *cajun.Node) (err error) {

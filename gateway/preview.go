@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -20,8 +20,8 @@ import (
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/desk/v1/deskv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // billingError returns an error as a client of Connect gets it from another service.

@@ -13,11 +13,11 @@ import (
 	"google.golang.org/protobuf/types/known/anypb"
 
 	queryv1 "github.com/cajun-go/cajun/gen/cajun/query/v1"
-	"github.com/cajun-go/cajun/internal/base/column"
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/view/query"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/query"
+	"github.com/cajun-go/cajun/internal/schema"
+	"github.com/cajun-go/cajun/internal/spec/column"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // ReadState is the Method of a Request that reads persisted states. The Key is empty for a query, which can read all actors of the Kind. No

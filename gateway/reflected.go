@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	reflectionv1 "github.com/cajun-go/cajun/gateway/internal/gen/cajun/gateway/reflection/v1"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // methods returns the reflection service of gRPC in its two versions, which have equal messages.

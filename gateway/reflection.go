@@ -11,7 +11,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 
 	queryv1 "github.com/cajun-go/cajun/gen/cajun/query/v1"
-	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/input"
 )
 
 // reflectionTimeout is the timeout for loading the schemas for one reflection request.

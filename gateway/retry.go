@@ -11,7 +11,7 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // This file tells refused clients when to come back.

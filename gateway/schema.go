@@ -9,9 +9,9 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/descriptorpb"
 
-	"github.com/cajun-go/cajun/internal/base/protofile"
-	"github.com/cajun-go/cajun/internal/call/rpc"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/schema"
+	"github.com/cajun-go/cajun/internal/spec/protofile"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // isInternal reports whether the gateway hides a service or a method. The option internal can be

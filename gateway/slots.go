@@ -8,7 +8,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/input"
 )
 
 // noSlot begins the error of a request that gets no slot.

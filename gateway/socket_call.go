@@ -14,11 +14,11 @@ import (
 
 	"github.com/cajun-go/cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/base/invariant"
-	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/schema"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // This file passes a frame to the procedures and watches that also serve HTTP, so the same rules apply to both.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/input"
 )
 
 // This file finds out whose frame it is that the gateway cannot hold. Decoders of JSON keep at least one whole string, and limit the depth.

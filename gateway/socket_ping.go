@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 )
 
 // This file sends the pings and pongs of a socket. Package websocket would close the connection if one of them waits for 5 s, which is

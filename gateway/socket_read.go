@@ -12,8 +12,8 @@ import (
 	"connectrpc.com/connect/v2"
 	"github.com/coder/websocket"
 
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/input"
 )
 
 // This file reads the frames of a socket. The reader never waits for an actor, so a slow actor does not delay the frames for others.

@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/call/stream"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/schema"
+	"github.com/cajun-go/cajun/runtime/call/stream"
 )
 
 // This file serves the stream of an actor to a client, in any protocol.

@@ -14,7 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/call/stream"
+	"github.com/cajun-go/cajun/runtime/call/stream"
 )
 
 // This file converts an event to JSON, and compresses it, once for all streams of a gateway.

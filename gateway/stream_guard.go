@@ -7,8 +7,8 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	"github.com/cajun-go/cajun/internal/schema"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/view/schema"
 )
 
 // This file authorizes an open stream again. A stream cannot be resumed, so the event that waits for a denial is lost. An expired token

@@ -13,10 +13,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/schema"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -13,8 +13,8 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/schema"
 )
 
 // This file passes a watch through the interceptors and the authorizer, which see a call of the watched method.

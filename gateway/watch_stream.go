@@ -10,9 +10,9 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/budget"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // This file serves the watches of one request, in the goroutine of that request. It takes results only while the client keeps up, so a

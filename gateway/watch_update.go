@@ -15,7 +15,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
-	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // This file encodes the updates of watches, so that a stream only has to copy bytes.

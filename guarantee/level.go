@@ -2,8 +2,8 @@
 // backoff, and the window that deduplicates retried calls. The package starts no goroutine, reads no clock and uses no network, so every
 // rule can be tested by itself.
 //
-// It does not enforce the guarantees. The engine does, with these values: internal/dispatch retries calls, internal/actor (call_recall.go)
-// recognizes the retries, internal/commit/journal stores call IDs and replies with the state, and internal/task/outbox delivers async
+// It does not enforce the guarantees. The engine does, with these values: runtime/dispatch retries calls, runtime/actor (call_recall.go)
+// recognizes the retries, runtime/commit/journal stores call IDs and replies with the state, and runtime/task/outbox delivers async
 // messages. [The path of a call] links to each of these places.
 //
 // A call can fail after its handler has run. So a program must know whether it may retry the call:

@@ -16,9 +16,9 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/base/column"
-	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/internal/spec/column"
 )
 
 // arguments is what a model has passed to a tool.

@@ -7,8 +7,8 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/base/input"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/input"
 )
 
 // readBody returns the body of a request, after it has charged what the SDK and the tools decode of it. Otherwise it writes the refusal.

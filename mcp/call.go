@@ -12,8 +12,8 @@ import (
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/input"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

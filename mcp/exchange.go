@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"sync/atomic"
 
-	"github.com/cajun-go/cajun/internal/base/budget"
+	"github.com/cajun-go/cajun/internal/budget"
 )
 
 // exchange is an HTTP request. refusal is not nil if its client may not list tools.

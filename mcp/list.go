@@ -9,7 +9,7 @@ import (
 	sdk "github.com/modelcontextprotocol/go-sdk/mcp"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/schema"
 )
 
 // toolList keeps the tools of a server equal to the methods of the cluster.

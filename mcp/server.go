@@ -20,7 +20,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/internal/effect"
 )
 
 const (

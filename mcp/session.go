@@ -11,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 
-	"github.com/cajun-go/cajun/internal/base/budget"
-	"github.com/cajun-go/cajun/internal/base/input"
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/input"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
 )

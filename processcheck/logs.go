@@ -8,8 +8,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/cajun-go/cajun/internal/task/processlog"
 	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/runtime/task/processlog"
 	"github.com/cajun-go/cajun/state"
 )
 

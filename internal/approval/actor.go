@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
-	"github.com/cajun-go/cajun/internal/view/effect"
+	"github.com/cajun-go/cajun/internal/effect"
 )
 
 const (

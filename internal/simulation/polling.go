@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 )
 
 // This file tells a worker that polls from one that sleeps in the middle of its work. Settle waits only for the second one.

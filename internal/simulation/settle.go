@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 )
 
 // Settle waits for the users, lets d pass, and then waits for the retries.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 )
 
 // This file reads stacks, mostly to shorten them for reports.

@@ -16,11 +16,11 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/base/goroutineid"
-	"github.com/cajun-go/cajun/internal/base/invariant"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/internal/goroutineid"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
+	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // An origin is where code runs: a node, or one life of a user.

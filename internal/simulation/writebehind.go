@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
-	"github.com/cajun-go/cajun/internal/base/seam"
+	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/seam"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 )
 

@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 )
 
 // window is how many bytes a node may send on a connection before the peer has read them. So a slow reader makes the

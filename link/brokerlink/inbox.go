@@ -10,7 +10,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 )

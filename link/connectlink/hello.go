@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 )
 

@@ -14,7 +14,7 @@ import (
 	"connectrpc.com/connect/v2/connecthttp"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 )
 

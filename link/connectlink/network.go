@@ -6,7 +6,7 @@ import (
 	"net"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/hosts"
+	"github.com/cajun-go/cajun/internal/hosts"
 	"github.com/cajun-go/cajun/link"
 )
 

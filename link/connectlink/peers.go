@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/inflight"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/link"
 )
 

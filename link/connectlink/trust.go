@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/cajun-go/cajun/internal/base/servertls"
+	"github.com/cajun-go/cajun/internal/servertls"
 	"github.com/cajun-go/cajun/link"
 )
 

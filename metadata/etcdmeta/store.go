@@ -17,8 +17,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 
-	"github.com/cajun-go/cajun/internal/base/inflight"
 	"github.com/cajun-go/cajun/internal/ended"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/internal/store/etcdclient"
 	"github.com/cajun-go/cajun/internal/store/etcdonce"
 	"github.com/cajun-go/cajun/metadata"

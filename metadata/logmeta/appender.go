@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/inflight"
 	"github.com/cajun-go/cajun/internal/ended"
+	"github.com/cajun-go/cajun/internal/inflight"
 	"github.com/cajun-go/cajun/metadata"
 )
 

@@ -4,11 +4,11 @@ import (
 	"context"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
-	"github.com/cajun-go/cajun/internal/call/peer"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/call/peer"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // This file carries the questions with which a node finds out how far its cluster time is behind.

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // Drain moves all shards to other nodes and then stops the node. Calls wait for the new owners, and

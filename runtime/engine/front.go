@@ -9,9 +9,9 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/view/inspect"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/admin/inspect"
+	"github.com/cajun-go/cajun/internal/schema"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // Node hosts the actors of one process and calls the actors of all nodes. Its methods are safe for concurrent use.

@@ -6,8 +6,8 @@ import (
 
 	machine "github.com/pbnjay/memory"
 
-	"github.com/cajun-go/cajun/internal/actor/memory"
-	"github.com/cajun-go/cajun/internal/base/budget"
+	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/runtime/actor/memory"
 )
 
 const (

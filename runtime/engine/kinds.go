@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/drop"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 // This file registers the kinds of a node, and finds out under which names their data is stored.

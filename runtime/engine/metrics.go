@@ -9,11 +9,11 @@ import (
 	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/stall"
-	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/internal/admin/inspect"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
-	"github.com/cajun-go/cajun/internal/view/inspect"
+	"github.com/cajun-go/cajun/internal/stall"
+	"github.com/cajun-go/cajun/runtime/call/telemetry"
 	"github.com/cajun-go/cajun/state"
 )
 

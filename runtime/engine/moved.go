@@ -12,11 +12,11 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/drop"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 // This file finds the kinds of a program that have got another name without an alias. Their actors would be empty, and the actors of two

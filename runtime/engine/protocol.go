@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/protocol"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 

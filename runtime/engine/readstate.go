@@ -5,7 +5,7 @@ import (
 	"errors"
 	"log/slog"
 
-	"github.com/cajun-go/cajun/internal/base/readonly"
+	"github.com/cajun-go/cajun/internal/readonly"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/sessionid"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/sessionid"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 )

@@ -10,12 +10,12 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/view/schema"
+	"github.com/cajun-go/cajun/internal/schema"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // This file converts what earlier releases have left in the stores, when a node starts. Package journal converts the rows of actors.

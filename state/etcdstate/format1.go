@@ -11,8 +11,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/cajun-go/cajun/internal/store/format1"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/format1"
 )
 
 // This file converts the data of release v0.1.0. That release wrote the keys of agendas without leading zeros, as

@@ -7,7 +7,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 

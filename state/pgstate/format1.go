@@ -7,9 +7,9 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/cajun-go/cajun/internal/store/format1"
 	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/format1"
 )
 
 // This file converts the data of release v0.1.0.

@@ -12,8 +12,8 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/runtime/commit/index"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
-	"github.com/cajun-go/cajun/internal/base/stall"
+	"github.com/cajun-go/cajun/internal/stall"
 	"github.com/cajun-go/cajun/state"
 )
 

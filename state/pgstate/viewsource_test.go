@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/state"
 )
 

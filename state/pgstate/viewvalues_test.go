@@ -13,8 +13,8 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	"github.com/cajun-go/cajun/internal/commit/index"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/runtime/commit/index"
 	"github.com/cajun-go/cajun/state"
 )
 

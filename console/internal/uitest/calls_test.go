@@ -18,14 +18,14 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/console"
-	"github.com/cajun-go/cajun/console/ui"
+	"github.com/cajun-go/cajun/console/internal/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/testserver"
-	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -88,7 +88,7 @@ func (p *tab) audit(rules ...string) {
 	if !thorough.On() {
 		return
 	}
-	axe, err := os.ReadFile("../../ui/web/node_modules/axe-core/axe.min.js")
+	axe, err := os.ReadFile("../ui/web/node_modules/axe-core/axe.min.js")
 	if err != nil {
 		p.T.Fatal(err)
 	}

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/console/ui"
+	"github.com/cajun-go/cajun/console/internal/ui"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -115,8 +115,8 @@ func TestStatistics(t *testing.T) {
 	if err != nil {
 		thorough.Missing(t, "node")
 	}
-	out, err := exec.CommandContext(t.Context(), node, "--test", "../../ui/web/src/statistics.test.js",
-		"../../ui/web/src/format.test.js").CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), node, "--test", "../ui/web/src/statistics.test.js",
+		"../ui/web/src/format.test.js").CombinedOutput()
 	if err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}

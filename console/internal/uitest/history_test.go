@@ -16,14 +16,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/console/ui"
+	"github.com/cajun-go/cajun/console/internal/ui"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // testHistory shows the histories of a real node.

@@ -17,7 +17,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/console/ui"
+	"github.com/cajun-go/cajun/console/internal/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"

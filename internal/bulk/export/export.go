@@ -14,9 +14,9 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
 

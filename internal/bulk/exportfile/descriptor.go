@@ -23,8 +23,8 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/column"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/spec/column"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 )
 
 // This file makes descriptors from stored schemas, so that neither an export nor its reader needs the program.

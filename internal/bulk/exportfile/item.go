@@ -11,9 +11,9 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/column"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/spec/column"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 )
 
 // Header is the first line of a file.

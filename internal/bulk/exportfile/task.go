@@ -4,8 +4,8 @@ import (
 	"encoding/base64"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/processview"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/admin/processview"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 )
 
 // This file has what the writer and the reader know about stored tasks.

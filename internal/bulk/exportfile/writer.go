@@ -15,14 +15,14 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
-	"github.com/cajun-go/cajun/internal/base/column"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/commit/difference"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/spec/column"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
+	"github.com/cajun-go/cajun/runtime/commit/collection"
+	"github.com/cajun-go/cajun/runtime/commit/difference"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // ErrUnknownHidden means that an export without hidden fields cannot tell which fields these are.

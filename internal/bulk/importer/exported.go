@@ -21,7 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/internal/bulk/spool"
 	"github.com/cajun-go/cajun/internal/bulk/tablefile"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -8,8 +8,8 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/processview"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/admin/processview"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 )
 
 // This file warns of held work that a release would repeat with new keys. A process keeps the keys of its steps, because they contain its

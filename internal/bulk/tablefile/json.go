@@ -16,8 +16,8 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	"github.com/cajun-go/cajun/internal/base/column"
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/spec/column"
 )
 
 // This file encodes lists, maps and messages. Package protojson does not read the JSON of the SQL views, or names and values in the forms

@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/spec/column"
 )
 
 // maxName is the most bytes of a name that can stand for a field.

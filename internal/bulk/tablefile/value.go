@@ -16,8 +16,8 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/internal/base/column"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/spec/column"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 )
 
 // field has the facts about a field that each value needs.
@@ -91,7 +91,7 @@ type encoder struct {
 func newEncoder(o Options, types column.Types) (e encoder, err error) {
 	o.Exact, o.Dates = o.Exact || o.Unescape, strings.ToLower(o.Dates)
 	e = encoder{options: o, types: types, fields: make(map[protoreflect.FieldDescriptor]*field),
-		guarded:  regexp.MustCompile(`((?:^|[;\t\r\n])[\pZ\pC"]*)'([=+\-@＝＋－＠])`), // see forSpreadsheets in internal/view/table
+		guarded:  regexp.MustCompile(`((?:^|[;\t\r\n])[\pZ\pC"]*)'([=+\-@＝＋－＠])`), // see forSpreadsheets in internal/admin/table
 		exponent: regexp.MustCompile(`^-?\d([.,]\d+)?[eE]\+\d\d+$`)}
 	switch o.Decimal {
 	case "":

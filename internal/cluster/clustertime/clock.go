@@ -17,10 +17,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/invariant"
-	"github.com/cajun-go/cajun/internal/base/nanos"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/onekey"
+	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/metadata"
 )

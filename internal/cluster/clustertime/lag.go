@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/nanos"
-	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/nanos"
+	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 // This file bounds how far other nodes are ahead of this one. The record cannot tell, because nobody knows how long it was on its way.

@@ -6,8 +6,8 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/invariant"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/invariant"
 )
 
 // maxRank limits the rank of a keeper. A keeper with a higher rank waits longer for others to write the record.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 )
 
 // WithForgotten returns the schemas of State or Rows, after those that resets have taken from that part.

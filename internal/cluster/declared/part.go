@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 )
 
 // Part is a part of what a kind stores. Parts have earlier schemas, or can be counted, or both. Their texts are stored.

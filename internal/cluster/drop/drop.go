@@ -20,12 +20,12 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
-	"github.com/cajun-go/cajun/internal/commit/coverage"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/commit/coverage"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 const (

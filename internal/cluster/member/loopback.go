@@ -3,7 +3,7 @@ package member
 import (
 	"net"
 
-	"github.com/cajun-go/cajun/internal/base/hosts"
+	"github.com/cajun-go/cajun/internal/hosts"
 )
 
 // HasLoopbackAddress reports whether the member advertises a loopback address. The addresses of links without TCP are none.

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 )
 
 // ErrClosed is returned after Close.

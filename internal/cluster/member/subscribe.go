@@ -3,7 +3,7 @@ package member
 import (
 	"slices"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 

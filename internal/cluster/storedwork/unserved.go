@@ -10,13 +10,13 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/stall"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/stall"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/leader"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 const (

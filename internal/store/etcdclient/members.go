@@ -17,7 +17,7 @@ import (
 	"go.uber.org/zap"
 	"google.golang.org/grpc"
 
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 

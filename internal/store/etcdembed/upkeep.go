@@ -21,7 +21,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 

@@ -13,7 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/base/inflight"
+	"github.com/cajun-go/cajun/internal/inflight"
 )
 
 const (

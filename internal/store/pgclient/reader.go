@@ -7,7 +7,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/cajun-go/cajun/internal/base/readonly"
+	"github.com/cajun-go/cajun/internal/readonly"
 )
 
 // AsReader returns a context that opens a store only for reading. Such a store migrates nothing, needs no right to write, and

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
@@ -57,7 +57,7 @@ func TestPackagesAreListed(t *testing.T) {
 	f := usermodule.New(t)
 	f.Dir = usermodule.Checkout(t)
 	importable := strings.Fields(f.Run(`go list -find -f '{{if and .GoFiles (ne .Name "main")}}{{.ImportPath}}{{end}}' ./... 2>/dev/null |
-	sed -E 's|^github.com/cajun-go/(cajun/)?||' | grep -vE '(^|/)internal(/|$)|^examples/'
+	sed -E 's|^github.com/cajun-go/(cajun/)?||' | grep -vE '(^|/)internal(/|$)|^(examples|runtime)/'
 git ls-files link metadata state | sed -n 's|/go.mod$||p'`))
 	for _, name := range importable {
 		if !slices.Contains(listed, name) {
@@ -82,9 +82,9 @@ func TestRelease(t *testing.T) {
 	f.Write(".ci/released", "# a comment\n")
 	f.Write("CHANGELOG.md", "## v"+protocol.Release+" (unreleased)\n")
 	f.Run(`chmod +x bin/go
-mkdir -p internal/base/protocol metadata/zk
+mkdir -p internal/protocol metadata/zk
 cp "$CHECKOUT/.ci/release" .ci
-cp "$CHECKOUT"/internal/base/protocol/*.go internal/base/protocol
+cp "$CHECKOUT"/internal/protocol/*.go internal/protocol
 git init -q
 commit() { git add -A && git -c user.name=test -c user.email=test@example.com commit -q -m change; }
 commit

@@ -12,8 +12,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/base/inflight"
-	"github.com/cajun-go/cajun/internal/base/invariant"
+	"github.com/cajun-go/cajun/internal/inflight"
+	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/state"
 )
 

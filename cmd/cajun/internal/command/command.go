@@ -14,7 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/operate"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
-	"github.com/cajun-go/cajun/internal/base/protocol"
+	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 // unpublished is the version that Go reports for a module that a replace directive takes from a

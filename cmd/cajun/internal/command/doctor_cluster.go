@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 )
 
 // This file reads from a cluster what the doctor compares.

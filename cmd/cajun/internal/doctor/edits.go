@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 )
 
 // This file lists how a kind differs from earlier programs. What a start refuses comes from stateschema.Compare, as it does there.

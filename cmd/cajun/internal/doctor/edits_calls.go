@@ -6,7 +6,7 @@ import (
 
 	"google.golang.org/protobuf/reflect/protoreflect"
 
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 )
 
 // This file applies the rules for fields to requests and replies that are not stored. Nodes neither record nor check their schemas,

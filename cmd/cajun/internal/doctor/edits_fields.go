@@ -11,7 +11,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 )
 
 // This file lists the edits of stored messages that a start accepts. Only numbers are stored, so a start cannot tell a new name

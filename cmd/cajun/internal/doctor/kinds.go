@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/schemas"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 )
 
 // This file reads the kinds of a project, and finds their declarations in its files.

@@ -24,7 +24,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/pluginpb"
 
-	"github.com/cajun-go/cajun/internal/base/protofile"
+	"github.com/cajun-go/cajun/internal/spec/protofile"
 )
 
 // Flags are the flags of cajun generate. Paths, ExcludePaths and Output have the same meaning as for buf generate.

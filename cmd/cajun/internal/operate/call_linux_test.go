@@ -11,9 +11,9 @@ import (
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
-	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -16,7 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/homeclient"
+	"github.com/cajun-go/cajun/internal/admin/homeclient"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
 	"github.com/cajun-go/cajun/placement"

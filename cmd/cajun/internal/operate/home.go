@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/homeclient"
+	"github.com/cajun-go/cajun/internal/admin/homeclient"
 )
 
 // progressInterval is the time between two lines about the progress of the work on a home.

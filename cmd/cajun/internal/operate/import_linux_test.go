@@ -9,7 +9,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/protofile"
+	"github.com/cajun-go/cajun/internal/spec/protofile"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 )
 

@@ -7,7 +7,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/nanos"
+	"github.com/cajun-go/cajun/internal/nanos"
 )
 
 func TestWaitWithoutLimit(t *testing.T) {

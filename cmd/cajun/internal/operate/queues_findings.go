@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/errorsort"
+	"github.com/cajun-go/cajun/internal/admin/errorsort"
 )
 
 // This file has the findings about queues, for cajun waiting and cajun status.

@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/remote"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/commit/coverage"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/runtime/commit/coverage"
 )
 
 func newRefresh(g *globals) *cobra.Command {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/commit/coverage"
+	"github.com/cajun-go/cajun/runtime/commit/coverage"
 )
 
 // TestIsStuck checks the end of cajun refresh --wait, also with more failed shards than a pass describes.

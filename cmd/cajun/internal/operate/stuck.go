@@ -8,7 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/human"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/errorsort"
+	"github.com/cajun-go/cajun/internal/admin/errorsort"
 )
 
 // This file has the findings about busy actors and slow steps, and makes one line of many that are alike.

@@ -18,7 +18,7 @@ import (
 	"connectrpc.com/connect/v2/connecthttp"
 
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/base/hosts"
+	"github.com/cajun-go/cajun/internal/hosts"
 )
 
 const (

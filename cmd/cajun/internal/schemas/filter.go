@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/bufsettings"
-	"github.com/cajun-go/cajun/internal/base/actoroption"
+	"github.com/cajun-go/cajun/internal/spec/actoroption"
 )
 
 // This file applies the settings types and exclude_types of buf. It finds the declarations that generated code must have. buf can keep

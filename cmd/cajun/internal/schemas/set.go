@@ -9,7 +9,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/descriptorpb"
 
-	"github.com/cajun-go/cajun/internal/base/actoroption"
+	"github.com/cajun-go/cajun/internal/spec/actoroption"
 )
 
 // Set is the proto files of a program: its own, and those that they import.

@@ -11,10 +11,10 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/commit/coverage"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/commit/coverage"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/spread"
 )

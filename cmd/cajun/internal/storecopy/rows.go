@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/store/format1"
+	"github.com/cajun-go/cajun/runtime/commit/collection"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/format1"
 )
 
 // scannedRows is the number of rows from which a scan may have left out some of an actor's rows.

@@ -3,7 +3,7 @@ package storecopy
 import (
 	"context"
 
-	"github.com/cajun-go/cajun/internal/commit/collection"
+	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/state"
 )
 

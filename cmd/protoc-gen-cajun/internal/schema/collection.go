@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/types/descriptorpb"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 )
 
 // history is the name of the collection that the option history adds.

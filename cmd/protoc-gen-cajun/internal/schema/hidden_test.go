@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/reflect/protodesc"
 	"google.golang.org/protobuf/types/pluginpb"
 
-	"github.com/cajun-go/cajun/internal/base/protofile"
+	"github.com/cajun-go/cajun/internal/spec/protofile"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/base/actoroption"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/spec/actoroption"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 )
 
 const (

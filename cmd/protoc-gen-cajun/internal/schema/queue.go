@@ -5,7 +5,7 @@ import (
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/base/queuespec"
+	"github.com/cajun-go/cajun/internal/spec/queuespec"
 )
 
 // queue reads the option queue of a method, or returns nil.

@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
-	"github.com/cajun-go/cajun/internal/base/actoroption"
+	"github.com/cajun-go/cajun/internal/spec/actoroption"
 )
 
 // These field numbers of descriptors lead to positions in the source.

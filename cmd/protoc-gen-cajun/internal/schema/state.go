@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/reflect/protoregistry"
 
-	"github.com/cajun-go/cajun/internal/base/protofile"
+	"github.com/cajun-go/cajun/internal/spec/protofile"
 )
 
 // state finds the message that holds the durable state. It returns nil if there is none.

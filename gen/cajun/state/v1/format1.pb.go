@@ -4,7 +4,7 @@
 // 	protoc        (unknown)
 // source: cajun/state/v1/format1.proto
 
-// This file defines the rows of release v0.1.0 that have another format today. Package state/format1 reads them. No
+// This file defines the rows of release v0.1.0 that have another format today. Package internal/store/format1 reads them. No
 // present version writes them.
 
 package statev1

@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 )
 

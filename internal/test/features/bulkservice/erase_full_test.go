@@ -9,8 +9,8 @@ import (
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 )
 
 // The mark is longer than the erased texts, and the entry is nearly as large as a turn on PostgreSQL makes one.

@@ -13,14 +13,14 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

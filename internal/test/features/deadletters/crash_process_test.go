@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/task/attempt"
+	"github.com/cajun-go/cajun/runtime/task/attempt"
 )
 
 func TestPoisonedProcessIsGivenUp(t *testing.T) { forEach(t, processSorts(), testPoisonIsGivenUp) }

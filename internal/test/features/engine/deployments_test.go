@@ -15,11 +15,11 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // TestEditsAreRefusedOrHarmless stores data and work of each sort, and then deploys random edits of the proto file, one at a time. The last program

@@ -15,15 +15,15 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/commit/collection"
-	"github.com/cajun-go/cajun/internal/dispatch"
-	"github.com/cajun-go/cajun/internal/task/process"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
+	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
+	"github.com/cajun-go/cajun/runtime/commit/collection"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/engine"
+	"github.com/cajun-go/cajun/runtime/task/process"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -17,9 +17,9 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/state/stateschema"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // shopSource is a file whose methods end with a suffix. They have the aliases with the other suffixes.

@@ -10,10 +10,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // TestProgramWithOtherKeyIsRefused starts a program after one whose collection had the same key, and after one with another key.

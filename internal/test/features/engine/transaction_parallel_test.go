@@ -17,12 +17,12 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"

@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
@@ -28,9 +28,9 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 func TestSelections(t *testing.T) {

@@ -12,11 +12,11 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // rewrite changes the stored schemas of a part of the boxes.

@@ -17,13 +17,13 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 

@@ -9,8 +9,8 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/actor"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -21,7 +21,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/homeclient"
+	"github.com/cajun-go/cajun/internal/admin/homeclient"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/task/storedtask"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/runtime/task/storedtask"
 )
 
 // A message of an actor to itself goes straight into its inbox, unless it would pass a SendAll there.

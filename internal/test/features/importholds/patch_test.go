@@ -16,8 +16,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/rowspec"
-	"github.com/cajun-go/cajun/internal/dispatch"
+	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
@@ -25,6 +24,7 @@ import (
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 const insert, overwrite, update = statev1.Patch_MODE_INSERT, statev1.Patch_MODE_OVERWRITE, statev1.Patch_MODE_UPDATE

@@ -12,13 +12,13 @@ import (
 	"google.golang.org/protobuf/reflect/protoregistry"
 	"google.golang.org/protobuf/types/dynamicpb"
 
-	"github.com/cajun-go/cajun/internal/base/column"
+	"github.com/cajun-go/cajun/internal/admin/table"
 	"github.com/cajun-go/cajun/internal/bulk/tablefile"
+	"github.com/cajun-go/cajun/internal/query"
+	"github.com/cajun-go/cajun/internal/spec/column"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
-	"github.com/cajun-go/cajun/internal/view/query"
-	"github.com/cajun-go/cajun/internal/view/table"
 )
 
 const allTypes = `syntax = "proto3"; import "google/protobuf/timestamp.proto"; import "google/protobuf/duration.proto";

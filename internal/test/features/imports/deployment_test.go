@@ -19,14 +19,14 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // This file imports after a deployment that has changed the proto file.

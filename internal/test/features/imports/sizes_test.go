@@ -10,8 +10,8 @@ import (
 
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

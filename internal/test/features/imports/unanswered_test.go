@@ -15,13 +15,13 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/runtime/actor"
 )
 
 // undone runs calls of one actor in a transaction that fails, or in a preview.

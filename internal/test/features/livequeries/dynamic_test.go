@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // TestDynamicWatch follows a log by names: with generated types, with dynamic ones, and without types.

@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/sleep"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // watchLog collects the entries of a log without their spaces, and its errors.

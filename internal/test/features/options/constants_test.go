@@ -6,9 +6,9 @@ import (
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor"
-	"github.com/cajun-go/cajun/internal/call/rpc"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/actor"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // TestConstants checks the constants that repeat a value, so that go doc shows it.

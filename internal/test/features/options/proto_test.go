@@ -20,6 +20,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -28,7 +29,6 @@ import (
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/spread"
-	"github.com/cajun-go/cajun/state/stateschema"
 	"github.com/cajun-go/cajun/state/statetest"
 )
 

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/commit/journal"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 )
 
 // An actor with many dead letters keeps the older ones only in the store. Their compensations count as much as those in memory.

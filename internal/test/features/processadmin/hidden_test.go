@@ -7,7 +7,7 @@ import (
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/base/processview"
+	"github.com/cajun-go/cajun/internal/admin/processview"
 )
 
 // TestResultsNeedThePermissionHidden has results that a step can make of a hidden field.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state/memstate"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // TestStoredValuesOfAnotherType has a release that would read the numbers of requests and replies as zero. No start refuses it,

@@ -12,7 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/call/rpc"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // TestKeepInTurn checks that a Turn commits once with its kept error, and that each run of the workflow gets that error.

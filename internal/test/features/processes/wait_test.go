@@ -114,7 +114,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 		if err := pprof.Lookup("goroutine").WriteTo(&stacks, 1); err != nil {
 			t.Fatal(err)
 		}
-		return !strings.Contains(stacks.String(), "internal/task/process.(*") && !strings.Contains(stacks.String(), "internal/task/script.(*")
+		return !strings.Contains(stacks.String(), "runtime/task/process.(*") && !strings.Contains(stacks.String(), "runtime/task/script.(*")
 	})
 	t.Log("no goroutines after", time.Since(began))
 	until(t, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })

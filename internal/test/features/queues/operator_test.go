@@ -15,14 +15,14 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/admin/homeclient"
 	"github.com/cajun-go/cajun/internal/approval"
-	"github.com/cajun-go/cajun/internal/base/homeclient"
+	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
-	"github.com/cajun-go/cajun/internal/view/effect"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

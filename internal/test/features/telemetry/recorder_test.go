@@ -14,7 +14,7 @@ import (
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/runtime/call/telemetry"
 )
 
 // record records two successful calls and a failed one.

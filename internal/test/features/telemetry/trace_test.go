@@ -11,7 +11,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
 
-	"github.com/cajun-go/cajun/internal/call/telemetry"
+	"github.com/cajun-go/cajun/runtime/call/telemetry"
 )
 
 var subject = telemetry.Subject{Kind: "bank.v1.Account", Method: "Pay", Key: "alice"}

@@ -12,8 +12,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/actor"
 	roomsv1 "github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )

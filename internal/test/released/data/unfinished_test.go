@@ -12,10 +12,10 @@ import (
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/placement"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/cajun-go/cajun/internal/actor/admission"
+	"github.com/cajun-go/cajun/runtime/actor/admission"
 )
 
 // TestBottlenecksAreAllDescribed checks that the manual and the protocol name exactly the bottlenecks that a node can report.

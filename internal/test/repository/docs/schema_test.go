@@ -10,8 +10,8 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/state/memstate"
-	"github.com/cajun-go/cajun/state/stateschema"
 )
 
 // accountState returns the descriptor of a state with these fields.

@@ -42,25 +42,30 @@ const basics = "basics"
 
 // groups lists all folders. A group imports only groups above it, so that data flows one way.
 var groups = []group{
-	{basics, []string{"proto", "gen", "guarantee", "member", "internal/base", "internal/ended", "internal/sleep"}, nil},
+	{basics, []string{"proto", "gen", "guarantee", "member", "internal/spec",
+		"internal/admin/errorsort", "internal/admin/homeclient", "internal/admin/processview", "internal/bulk/patch",
+		"internal/budget", "internal/digest", "internal/ended", "internal/flat", "internal/goroutineid", "internal/goroutines", "internal/hosts",
+		"internal/inflight", "internal/input", "internal/invariant", "internal/mono", "internal/nanos", "internal/protocol", "internal/readonly",
+		"internal/seam", "internal/servertls", "internal/sessionid", "internal/sleep", "internal/sorted", "internal/stall"}, nil},
 	{"test basics", []string{"internal/test/support/bubble", "internal/test/support/seed", "internal/test/support/thorough", "internal/test/support/pgserver", "internal/testserver"}, nil},
 
 	// Stores and links.
 	{"clients", []string{"internal/store/etcdclient", "internal/store/etcdonce", "internal/store/pgclient"}, nil},
 	{"metadata", []string{"metadata", "internal/store/etcdembed", "internal/store/etcdfolder"}, []string{"clients", "test basics"}},
-	{"state", []string{"state"}, []string{"clients"}},
+	{"state", []string{"state", "internal/store/format1", "internal/store/stateschema"}, []string{"clients"}},
 	{"link", []string{"link"}, nil},
 
 	// The engine.
-	{"commit", []string{"internal/commit"}, []string{"state"}},
+	{"commit", []string{"runtime/commit"}, []string{"state"}},
 	{"cluster", []string{"internal/cluster", "placement", "leader"}, []string{"commit", "metadata", "state"}},
 	{"bulk files", []string{"internal/bulk"}, []string{"cluster", "commit", "state"}},
-	{"call", []string{"internal/call"}, []string{"cluster", "commit", "link", "state"}},
-	{"task", []string{"internal/task"}, []string{"call", "commit", "link", "state"}},
-	{"feature", []string{"internal/feature"}, []string{"task", "call", "commit", "link", "state"}},
-	{"actor", []string{"internal/actor", "internal/refresh"}, []string{"feature", "task", "call", "cluster", "commit", "link", "state"}},
-	{"dispatch", []string{"internal/dispatch"}, []string{"actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
-	{"view", []string{"internal/view"}, []string{"bulk files", "dispatch", "actor", "feature", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
+	{"call", []string{"runtime/call"}, []string{"cluster", "commit", "link", "state"}},
+	{"task", []string{"runtime/task"}, []string{"call", "commit", "link", "state"}},
+	{"feature", []string{"runtime/feature"}, []string{"task", "call", "commit", "link", "state"}},
+	{"actor", []string{"runtime/actor", "runtime/refresh"}, []string{"feature", "task", "call", "cluster", "commit", "link", "state"}},
+	{"dispatch", []string{"runtime/dispatch"}, []string{"actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
+	{"view", []string{"internal/admin", "internal/bulk/bulkapi", "internal/effect", "internal/query", "internal/schema"},
+		[]string{"bulk files", "dispatch", "actor", "feature", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 	{"engine", []string{"runtime/engine"}, []string{"view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
 
 	// What programs import.

@@ -41,9 +41,10 @@ func sources(t *testing.T, wanted func(name string) bool) map[string]*ast.File {
 	return files
 }
 
-// isPublic reports whether programs can import the code of a file.
+// isPublic reports whether the code of a file is meant for programs.
 func isPublic(name string) bool {
-	return !strings.HasSuffix(name, "_test.go") && !slices.ContainsFunc(strings.Split(name, "/"), func(folder string) bool {
+	isPartOfNode := within(name, "runtime") && !within(name, "runtime/engine")
+	return !isPartOfNode && !strings.HasSuffix(name, "_test.go") && !slices.ContainsFunc(strings.Split(name, "/"), func(folder string) bool {
 		return slices.Contains([]string{"internal", "bench", "cmd", "deploy", "examples", "tools"}, folder)
 	})
 }

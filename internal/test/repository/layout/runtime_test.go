@@ -22,47 +22,47 @@ const (
 // An addition needs a reason, and must not make a result depend on a guess.
 var reachIntoGo = map[string][]string{
 	// After a rollback, topics pass their readers on, and empty maps are made again. Both may be in unexported fields.
-	"internal/actor/carry/carry.go":         {memory},
-	"internal/actor/carry/shape.go":         {memory},
-	"internal/actor/emptymaps/emptymaps.go": {memory},
+	"runtime/actor/carry/carry.go":         {memory},
+	"runtime/actor/carry/shape.go":         {memory},
+	"runtime/actor/emptymaps/emptymaps.go": {memory},
 
 	// Each change of a state is searched for memory in two places. Reflection would take longer than the encoding.
-	"internal/actor/sharing/sharing.go": {memory},
+	"runtime/actor/sharing/sharing.go": {memory},
 
 	// Each call measures and copies its messages. Package proto takes more than twice as long for a small one.
-	"internal/base/flat/flat.go":   {memory},
-	"internal/base/flat/layout.go": {memory},
+	"internal/flat/flat.go":   {memory},
+	"internal/flat/layout.go": {memory},
 
 	// A stream shares the encoding of a topic's events only if its iterator is the subscription itself, and Go does not compare functions.
-	"internal/call/stream/encoding.go": {memory},
+	"runtime/call/stream/encoding.go": {memory},
 
 	// The results and errors of steps are stored with their private fields.
-	"internal/task/process/cause_value.go": {memory},
-	"internal/task/stepresult/read.go":     {memory},
-	"internal/task/stepresult/types.go":    {memory},
+	"runtime/task/process/cause_value.go": {memory},
+	"runtime/task/stepresult/read.go":     {memory},
+	"runtime/task/stepresult/types.go":    {memory},
 
 	// The search for deadlocks finds the step that a goroutine runs.
-	"internal/base/goroutineid/id.go": {stacks},
+	"internal/goroutineid/id.go": {stacks},
 
 	// The replay refuses steps outside of its own goroutines, and during a panic.
-	"internal/task/script/code.go": {frames},
+	"runtime/task/script/code.go": {frames},
 
 	// Old generated code does not list the methods of its Pids.
-	"internal/dispatch/capture_fallback.go": {frames},
+	"runtime/dispatch/capture_fallback.go": {frames},
 
 	// Reports pick the stack of one goroutine, or the line of the user's code.
-	"internal/base/goroutines/stack.go":      {stacks},
+	"internal/goroutines/stack.go":           {stacks},
 	"internal/simulation/failure.go":         {frames, stacks},
 	"internal/simulation/faults/watchdog.go": {stacks},
 	"internal/simulation/stacks.go":          {stacks},
 	"link/linktest/linktest.go":              {stacks},
 
 	// These only pass a stack on to a log or an error.
-	"gateway/interceptors.go":              {stacks},
-	"internal/actor/code_aside.go":         {stacks},
-	"internal/base/invariant/invariant.go": {stacks},
-	"internal/call/stream/producer.go":     {stacks},
-	"internal/task/process/run.go":         {stacks},
+	"gateway/interceptors.go":         {stacks},
+	"runtime/actor/code_aside.go":     {stacks},
+	"internal/invariant/invariant.go": {stacks},
+	"runtime/call/stream/producer.go": {stacks},
+	"runtime/task/process/run.go":     {stacks},
 }
 
 // TestFilesThatReachIntoGo checks that reachIntoGo is complete, and has nothing else.

@@ -13,7 +13,7 @@ import (
 
 // TestStagesExist checks that the lists of stages in the comment of package actor name functions and files that it has.
 func TestStagesExist(t *testing.T) {
-	const dir = "../../../../internal/actor/"
+	const dir = "../../../../runtime/actor/"
 	doc, err := os.ReadFile(dir + "doc.go")
 	if err != nil {
 		t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 func TestOnlyUpgradesNameReleases(t *testing.T) {
 	release := regexp.MustCompile(`\bv0\.[1-9]\b|\b[Pp]rotocol [0-9]`)
 	engine := []string{"runtime", "internal", "placement", "leader", "link", "metadata", "state", "guarantee", "gateway", "console", "mcp"}
-	exempt := []string{"internal/test", "internal/base/protocol"}
+	exempt := []string{"internal/test", "internal/protocol"}
 	root := os.DirFS("../../../..")
 
 	files := sources(t, func(name string) bool {

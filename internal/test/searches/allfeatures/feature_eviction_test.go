@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/actor/memory"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
+	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/commit/journal"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 )
 
 const unreadTimersStay promise = "timers: an actor keeps the timers that it has not loaded"

@@ -6,9 +6,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/dispatch"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
+	"github.com/cajun-go/cajun/runtime/dispatch"
 )
 
 // newestVersion is the option version of all workflows. Their code is the same in each version.

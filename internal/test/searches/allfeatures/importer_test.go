@@ -13,10 +13,10 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
-	"github.com/cajun-go/cajun/internal/view/bulkapi"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/base/sessionid"
+	"github.com/cajun-go/cajun/internal/sessionid"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"

@@ -13,9 +13,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	engineactor "github.com/cajun-go/cajun/internal/actor"
 	historiesv1 "github.com/cajun-go/cajun/internal/test/searches/transactions/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/transactions/gen/v1/historiesv1cajun"
+	engineactor "github.com/cajun-go/cajun/runtime/actor"
 )
 
 // maxAttempts is how often a client makes a call with an idempotency key.

@@ -20,7 +20,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/base/processview"
+	"github.com/cajun-go/cajun/internal/admin/processview"
 )
 
 // The kinds of the invented cluster.

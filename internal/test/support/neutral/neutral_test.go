@@ -53,7 +53,7 @@ func observe(t *testing.T, withState func(state.Store) cajun.Option) (seen Set) 
 	behind := func(count *int) cajun.Interceptor {
 		return func(next cajun.Invoker) cajun.Invoker {
 			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
-				stack, _, _ := strings.Cut(string(debug.Stack()), "/internal/actor.") // a local call may run on the goroutine of its caller
+				stack, _, _ := strings.Cut(string(debug.Stack()), "/runtime/actor.") // a local call may run on the goroutine of its caller
 				*count = strings.Count(stack, "Set.passOn.")
 				return next(ctx, call, req)
 			}

@@ -10,9 +10,9 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/commit/transaction"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/commit/transaction"
 )
 
 // watchedTransport is a transport with points around sending and receiving. It delivers some requests twice, and some

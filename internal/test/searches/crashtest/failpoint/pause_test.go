@@ -7,8 +7,8 @@ import (
 	"log/slog"
 	"slices"
 
-	taskattempt "github.com/cajun-go/cajun/internal/task/attempt"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/internal/process"
+	taskattempt "github.com/cajun-go/cajun/runtime/task/attempt"
 )
 
 // This file pauses the failures before they make a poison message of harmless work. On a busy machine, one node after the other can fail during

@@ -1,0 +1,73 @@
+package actor
+
+import (
+	"connectrpc.com/connect/v2"
+
+	"github.com/cajun-go/cajun/internal/protocol"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
+)
+
+// This file has the turns whose handlers return an error, and keep their changes (rpc.Keep).
+//
+// Such a turn is a success for all stages after the handler, and its error takes the place of the reply (rpc.Result.Kept). So it commits,
+// joins a transaction and runs again like any other, and the error waits for the commit. Only what leaves the actor has it as a failure:
+// the answer and the stored reply (call.forCaller). The caller's transaction takes over the changes that come with it (Scope.addResult).
+
+// keeps reports whether the error of the handler or of its interceptors asks for the commit of the turn.
+func (c *call) keeps(err error) bool {
+	// A watch stores nothing, and package process makes the kept error of a Turn its result.
+	if !rpc.Keeps(err) || c.isWatched() || c.origin == originProcess {
+		return false
+	}
+	isCutShort := c.interruption() != nil && isContextError(err) // see handlerFailure
+	return !isCutShort
+}
+
+// keep returns the result of a turn for whose error keeps is true.
+func (c *call) keep(err error) rpc.Result {
+	if fail := c.refuseKeep(err); fail != nil {
+		return rpc.Failed(fail)
+	}
+
+	kept := rpc.KeptError(err)
+	if c.isRemembered() {
+		kept.Cause = nil // the same error as for a repeat
+	}
+	return rpc.Result{Kept: kept}
+}
+
+// refuseKeep returns a failure if the turn cannot commit with an error.
+func (c *call) refuseKeep(err error) *rpc.Failure {
+	switch {
+	case c.method.process != nil:
+		return notKept("cajun.Keep does not work at the start of a workflow", err)
+	case c.transaction == nil || c.peer == nil:
+		return nil
+	}
+
+	// An earlier release would take over the changes, and tell the calling handler that they are rolled back.
+	caller := c.activation.shard.node.View.Find(c.peer.Session())
+	switch {
+	case caller == nil:
+		return retryTransaction("the calling node is not a member of the cluster, or has just joined")
+	case caller.Protocol < protocol.V7:
+		return notKept("the node of the calling handler runs "+caller.Protocol.String()+", which does not know cajun.Keep: update all nodes", err)
+	}
+	return nil
+}
+
+// notKept returns the failure of a turn that is rolled back in spite of its error err. why is a clause.
+func notKept(why string, err error) *rpc.Failure {
+	f := rpc.Unstorable(connect.CodeFailedPrecondition, "the turn is undone, because %s; its error was: %v", why, err)
+	f.InternalText = true
+	return f
+}
+
+// forCaller returns a result as it leaves the actor. The sender of a one-way call gets no error, because it would repeat the call.
+func (c *call) forCaller(r rpc.Result) rpc.Result {
+	if r.Fail == nil && !c.method.spec.OneWay {
+		r.Fail = r.Kept
+	}
+	r.Kept = nil
+	return r
+}

@@ -1,0 +1,93 @@
+package journal
+
+import (
+	"bytes"
+
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/store/format1"
+	"github.com/cajun-go/cajun/runtime/commit/collection"
+	"github.com/cajun-go/cajun/state"
+)
+
+// This file converts the tasks that earlier releases have stored, when they are decoded. The rest of the engine sees only the present format.
+//
+//	release           wrote                                       converted by
+//	v0.1.0            other rows for timers and dead letters      decodeTask
+//	v0.1.0            turns that have not ended                   format1.go, because only their handlers can finish them
+//	v0.4.0            steps that have not seen an error's causes  CausesSince
+//	v0.5.0, v0.6.0    guard bytes before a request                UpgradeTask
+//	up to v0.6.0      processes without a log                     script.Convert, because only their code can order their steps
+//	up to v0.6.0      a request's hash without its digest         matchesHash
+
+// matchesHash reports whether req has a hash that was stored without a digest, under one of the names of its method. If the node that stored
+// it did not know a field of the request, it has sorted the fields.
+func matchesHash(stored []byte, req proto.Message, methods []string) bool {
+	encoded, err := encodeRequest(req)
+	if err != nil {
+		return false
+	}
+	for _, form := range [][]byte{encoded, sortFields(encoded)} {
+		for _, method := range methods {
+			if bytes.Equal(hashEncoded(method, form), stored) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// GuardKind is the kind of a record that v0.4.0 to v0.6.0 write, so that "cajun state copy" of v0.3.0 fails. It is no actor's record, so
+// readers of a whole store must not decode it.
+const GuardKind = "cajun.collections"
+
+// decodeTask returns the value of an item's row.
+func decodeTask(row state.Row) (*statev1.StoredTask, error) {
+	value, _, err := format1.Convert(row)
+	if err != nil {
+		return nil, err
+	}
+	return DecodeTask(value)
+}
+
+// DecodeTask decodes a task that has no row beside the record, such as an element of a backlog.
+func DecodeTask(value []byte) (*statev1.StoredTask, error) {
+	task := new(statev1.StoredTask)
+	if err := proto.Unmarshal(value, task); err != nil {
+		return nil, err
+	}
+	UpgradeTask(task)
+	return task, nil
+}
+
+// UpgradeTask converts a task to the present format. It changes none that has this format.
+func UpgradeTask(task *statev1.StoredTask) {
+	if m := task.GetMessage(); m != nil {
+		m.Payload = withoutGuard(m)
+	}
+}
+
+// withoutGuard returns the payload of a message without the zero bytes that kept older nodes from decoding it. A process with a version
+// has two of them, and any other may have one. No protobuf message begins with such a byte.
+func withoutGuard(m *statev1.Message) []byte {
+	if v, isApart := collection.ValueIn(m.GetPayload()); isApart {
+		return v.EncodeAsRequest()
+	}
+	guard := []byte{0}
+	if m.GetVersion() != 0 {
+		guard = []byte{0, 0}
+	}
+	return bytes.TrimPrefix(m.GetPayload(), guard)
+}
+
+// CausesSince returns the time before which the errors of a process count as errors without causes. v0.4.0 stored no causes and read none.
+// So a step that it has begun follows from an error without them, and each replay must take the same way. Such a step lacks knows_causes.
+func CausesSince(steps map[string]*statev1.Step) (since int64) {
+	for _, s := range steps {
+		if !s.GetKnowsCauses() {
+			since = max(since, s.GetBeganNanos())
+		}
+	}
+	return since
+}

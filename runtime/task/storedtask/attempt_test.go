@@ -1,0 +1,34 @@
+package storedtask
+
+import (
+	"log/slog"
+	"strings"
+	"testing"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
+	"github.com/cajun-go/cajun/runtime/task/attempt"
+)
+
+// TestLogOfDeadLetterHasNoKey checks a call with an idempotency key, whose ID begins with the kind and the key of its actor.
+func TestLogOfDeadLetterHasNoKey(t *testing.T) {
+	r, _ := newRules(t)
+	log := new(strings.Builder)
+	r.Outbox.Logger = slog.New(slog.NewTextHandler(log, nil))
+	r.NewDeadLetter(1, &statev1.StoredTask{Message: &statev1.Message{Kind: r.Kind, Key: r.Key}, CallId: r.Kind + "/" + r.Key + "/Pay/17"})
+	if !strings.Contains(log.String(), " call_id=Pay/17 ") {
+		t.Errorf("the log is %s", log)
+	}
+}
+
+// TestDeadLetterThatWaitsIsNotNew has a dead letter with one failed attempt, to which a wait adds none.
+func TestDeadLetterThatWaitsIsNotNew(t *testing.T) {
+	r, writer := newRules(t)
+	reports := 0
+	r.Outbox.Logger, r.Outbox.DeadLetter = slog.New(slog.DiscardHandler), func(string, *statev1.Message, string) { reports++ }
+	row := &statev1.StoredTask{Message: &statev1.Message{Kind: r.Kind, Key: r.Key}, Retry: &statev1.RetryState{Attempts: 1, RetryNanos: 1}}
+	writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{r.NewDeadLetter(1, row)}})
+	if changes := r.AfterFailure(Attempt{Inbox: 1}, &attempt.Failure{Waits: true}); len(changes) != 1 || reports != 1 {
+		t.Errorf("there are %d changes and %d reports, want one of each", len(changes), reports)
+	}
+}
