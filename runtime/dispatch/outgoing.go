@@ -182,13 +182,13 @@ func (o *outgoing) resendPause() time.Duration {
 	return sleep.Backoff{First: firstResend, Longest: maxResend}.Pause(o.tries + 1)
 }
 
-// mayRetry reports whether the call may be repeated after a failed attempt.
+// mayRetry reports whether the call may be repeated after its latest attempt, which recordFailure has seen.
 func (o *outgoing) mayRetry(fail *rpc.Failure) bool {
 	switch {
 	case !fail.Retryable:
 		return false
-	case fail.Outcome == guarantee.NotExecuted:
-		return true // safe at every level: the handler has not run
+	case o.lastOutcome == guarantee.NotExecuted:
+		return true // safe at every level, even if an interceptor repeats a call that has run
 	}
 	return o.Level >= guarantee.AtLeastOnce && o.Method.CallRetry().Allows(o.tries+1)
 }

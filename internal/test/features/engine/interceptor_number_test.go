@@ -36,9 +36,7 @@ func TestRepeatOfInterceptorTakesEffectOnce(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := newWorld(t, 2, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
-				if call.Level == guarantee.ExactlyOnce { // the calls that place the actor are not retried once they have run
-					_, _ = next(ctx, call, req)
-				}
+				_, _ = next(ctx, call, req)
 				return next(ctx, call, req)
 			}
 		}))
@@ -47,6 +45,27 @@ func TestRepeatOfInterceptorTakesEffectOnce(t *testing.T) {
 			if r, err := pid.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil || r.GetSum() != sum+1 {
 				t.Fatalf("got %v, %v, want the sum %d", r, err, sum+1)
 			}
+		}
+	})
+}
+
+// TestRepeatOfInterceptorFindsNewOwner moves the actor between the two times that an interceptor passes on an AT_MOST_ONCE call.
+func TestRepeatOfInterceptorFindsNewOwner(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		var w *world
+		w = newWorld(t, 2, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
+			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
+				if call.Method == "Add" {
+					_, _ = next(ctx, call, req)
+					_ = w.Node(1).Drain(ctx)
+				}
+				return next(ctx, call, req)
+			}
+		}))
+		r, err := w.counterOn(0, 1, "a").Add(testContext(t), &probev1.AddRequest{Amount: 1})
+		if err != nil || r.GetSum() != 2 {
+			t.Errorf("got %v, %v, want the sum 2", r, err)
 		}
 	})
 }
