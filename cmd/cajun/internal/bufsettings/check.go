@@ -32,15 +32,10 @@ func Check(dir, settingsDir string, goMod gocmd.Module) ([]Problem, error) {
 	if !s.hasWrapper() { // it may run a plugin that seems to be missing
 		failures = append(failures, s.addPlugins())
 	}
-	if s.migrated { // version v1 gets its inputs from the command line, so they may well exclude the options
-		failures = append(failures, s.keepOptionsPackage(s.options()[0]))
-	} else if s.modulePath != gocmd.Cajun { // only Cajun itself generates the code of its options
+	if s.modulePath != gocmd.Cajun { // only Cajun itself generates the code of its options
 		failures = append(failures, s.protectOptions())
 	}
 
-	if s.migrated && len(s.edits) > 0 { // the edits are for version v2
-		return []Problem{s.oldTemplate("v1")}, nil
-	}
 	problems = append(problems, s.edits...)
 	for _, err := range failures {
 		var problem Problem

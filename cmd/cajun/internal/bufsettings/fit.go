@@ -289,11 +289,8 @@ func (s *Settings) notes(messages generate.Plugin, options protoFile) (notes []s
 // templateNotes returns how the edits of the template change its use.
 func (s *Settings) templateNotes() (notes []string) {
 	name := relative(s.root, s.template.path)
-	if s.migrated {
-		notes = append(notes, name+" changes to version v2, because v1 cannot exclude a file. This needs buf 1.32 or later.")
-	}
 	if !s.newInputs {
-		return notes
+		return nil
 	}
 
 	notes = append(notes, "Run buf generate without a folder as its argument, and without --path or --exclude-path. "+

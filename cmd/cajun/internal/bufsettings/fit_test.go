@@ -383,11 +383,23 @@ func TestAdd(t *testing.T) {
 	}
 }
 
-func TestMigratePlugins(t *testing.T) {
-	t.Setenv("PATH", "")
-	got, ok := migrate("version: v1\nplugins:\n  - {plugin: go, out: a}\n  - {plugin: buf.build/a/b:v1, out: b}\n  - {name: java, out: c}\n")
-	const want = "version: v2\nplugins:\n  - {local: protoc-gen-go, out: a}\n  - {remote: 'buf.build/a/b:v1', out: b}\n  - {protoc_builtin: java, out: c}\n"
-	if !ok || got != want {
-		t.Errorf("got %t\n%s", ok, got)
+// TestOldTemplates checks that a template of version v1 is found wherever it writes into the module, and only there.
+func TestOldTemplates(t *testing.T) {
+	const messages = "version: v2\nplugins: [{local: protoc-gen-go, out: gen, opt: paths=source_relative}]\n"
+	for name, files := range map[string]string{
+		"buf.gen.yaml":        "-- go.mod --\n-- buf.gen.yaml --\nversion: v1\n",
+		"api/buf.gen.yaml":    "-- go.mod --\n-- api/buf.gen.yaml --\nversion: v1\nplugins: [{name: go, out: ../gen}]\n",
+		"../buf.gen.yaml":     "-- app/go.mod --\n-- buf.gen.yaml --\nversion: v1\nplugins: [{plugin: buf.build/protocolbuffers/go, out: app/gen}]\n",
+		"buf.gen.actors.yaml": "-- go.mod --\n-- buf.gen.yaml --\n" + messages + "-- buf.gen.actors.yaml --\nversion: v1\nplugins: [{plugin: cajun, out: gen}]\n",
+	} {
+		_, err := Find(project(t, files), shop)
+		if problem, _ := errors.AsType[Problem](err); problem.File != name || problem.Do != "run buf config migrate" {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+
+	const web = "-- go.mod --\n-- web/buf.gen.yaml --\nversion: v1\nplugins: [{plugin: es, out: src}]\n"
+	if s, err := Find(project(t, web), shop); s != nil || err != nil {
+		t.Errorf("a template for another language gives %v, %v", s, err)
 	}
 }

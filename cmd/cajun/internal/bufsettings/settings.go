@@ -7,6 +7,7 @@ package bufsettings
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -36,7 +37,6 @@ type Settings struct {
 	dir      string    // the folder of the template, in which buf generate runs
 	template *document // buf.gen.yaml
 	gen      template  // the present text of the template
-	migrated bool      // the template on disk has version v1
 	// newInputs reports whether an edit has given the template its first input.
 	newInputs bool
 	// defaultInput is the input of a template without inputs, relative to dir.
@@ -122,8 +122,8 @@ func (s *Settings) open(name string) (*Settings, error) {
 // template first, in which the plugin can also write elsewhere.
 func (s *Settings) templateWith(plugin, first string) string {
 	for _, name := range append([]string{first}, s.templates()...) {
-		candidate := &Settings{root: s.root, modulePath: s.modulePath}
-		if err := candidate.readTemplate(name); err != nil {
+		candidate := s.peek(name)
+		if candidate == nil {
 			continue // buf reports it
 		}
 		p := candidate.plugin(plugin)
@@ -154,7 +154,7 @@ func templatesIn(dir string) (names []string) {
 	return names
 }
 
-// readTemplate reads a template, and converts one of version v1.
+// readTemplate reads a template. The error is a Problem if its version is not v2.
 func (s *Settings) readTemplate(name string) (err error) {
 	s.dir = path.Dir(name)
 	s.template, err = readDocument(name, "version: v2\n")
@@ -168,19 +168,40 @@ func (s *Settings) readTemplate(name string) (err error) {
 		return err
 	}
 	if head.Version != "v2" {
-		migrated, ok := migrate(s.template.text)
-		if !ok {
-			return s.oldTemplate(head.Version)
-		}
-		s.template.text = strings.ReplaceAll(migrated, "\n", s.template.newline())
-		s.migrated = true
+		return s.problem(s.template, fmt.Sprintf("has version %q, which does not support all settings for actors", head.Version),
+			"run buf config migrate")
 	}
 	return s.decode(s.template, &s.gen)
 }
 
-func (s *Settings) oldTemplate(version string) Problem {
-	return s.problem(s.template, fmt.Sprintf("has version %q, which does not support all settings for actors", version),
-		"run buf config migrate")
+// peek returns settings that have only the plugins of a template, or nil if it cannot be decoded. It also reads those of version v1,
+// so that the user is told to migrate the template, and gets no second one.
+func (s *Settings) peek(name string) *Settings {
+	candidate := &Settings{root: s.root, modulePath: s.modulePath}
+	err := candidate.readTemplate(name)
+	if err == nil {
+		return candidate
+	}
+
+	var old struct {
+		Plugins []struct {
+			Plugin, Name, Out string
+			Opt               generate.Words
+		}
+	}
+	if !errors.As(err, new(Problem)) || candidate.decode(candidate.template, &old) != nil {
+		return nil
+	}
+	for _, p := range old.Plugins {
+		plugin := generate.Plugin{Out: p.Out, Opt: p.Opt}
+		if program := cmp.Or(p.Plugin, p.Name); strings.Contains(program, "/") {
+			plugin.Remote = program
+		} else {
+			plugin.Local = generate.Words{"protoc-gen-" + program}
+		}
+		candidate.gen.Plugins = append(candidate.gen.Plugins, plugin)
+	}
+	return candidate
 }
 
 func (s *Settings) decode(d *document, into any) error {

@@ -96,8 +96,7 @@ func (s *Settings) nearestTemplate(above []string, top string) string {
 
 // isOwnTemplate reports whether a template generates Go code into the module. One that cannot be decoded counts if it may do so.
 func (s *Settings) isOwnTemplate(name string) bool {
-	err := new(Settings).readTemplate(name)
-	if err != nil {
+	if s.peek(name) == nil {
 		return s.mayUse(name)
 	}
 	return s.writesFrom(name)
@@ -105,9 +104,8 @@ func (s *Settings) isOwnTemplate(name string) bool {
 
 // writesFrom reports whether a template is known to generate Go code into the module.
 func (s *Settings) writesFrom(name string) bool {
-	candidate := &Settings{root: s.root, modulePath: s.modulePath}
-	err := candidate.readTemplate(name)
-	return err == nil && slices.ContainsFunc(candidate.gen.Plugins, candidate.writesIntoModule)
+	candidate := s.peek(name)
+	return candidate != nil && slices.ContainsFunc(candidate.gen.Plugins, candidate.writesIntoModule)
 }
 
 // defaultTemplate returns the template of a folder that runs the generator, and otherwise the path of its buf.gen.yaml.

@@ -274,7 +274,7 @@ echo 'managed: {enabled: true, disable: [{path: cajun}],
 { printf 'version: v2\ninputs: [{directory: ., exclude_paths: [cajun]}]\nplugins:\n'; plugins .. module=example.com/app; } >proto/buf.gen.yaml
 `
 		aboveV1 = `mkdir backend; mv go.* backend; rm buf.yaml; printf 'version: v1\ndirectories: [proto, third_party]\n' >buf.work.yaml
-{ printf 'version: v1\nplugins:\n'; plugins backend module=example.com/app | sed 's/local: protoc-gen-/plugin: /'; } >buf.gen.yaml
+{ printf 'version: v2\ninputs: [{directory: proto}]\nplugins:\n'; plugins backend module=example.com/app; } >buf.gen.yaml
 `
 		ignored = "echo gen >.gitignore\n"
 	)

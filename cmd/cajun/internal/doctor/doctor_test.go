@@ -173,8 +173,6 @@ var finds = map[string]struct {
 }{
 	"no buf.gen.yaml":     {[]edit{remove("buf.gen.yaml")}, "buf.gen.yaml", "does not exist", "cajun init"},
 	"an old buf.gen.yaml": {[]edit{replace("buf.gen.yaml", "v2", "v1")}, "buf.gen.yaml", `version "v1"`, "buf config migrate"},
-	"an old buf.gen.yaml that overrides": {[]edit{replace("buf.gen.yaml", "v2", "v1"), add("buf.gen.yaml", "managed: {enabled: true, override: {GO_PACKAGE: {a.proto: x}}}\n")},
-		"buf.gen.yaml", `version "v1"`, "buf config migrate"},
 	"no plugin of ours": {[]edit{replace("buf.gen.yaml", "protoc-gen-cajun", "protoc-gen-other")},
 		"buf.gen.yaml", "does not run protoc-gen-cajun", "local: [go, tool, protoc-gen-cajun]"},
 	"no plugin for messages": {[]edit{replace("buf.gen.yaml", "protoc-gen-go", "protoc-gen-other")}, "buf.gen.yaml", "does not run protoc-gen-go", "module=example.com/hello"},
