@@ -66,6 +66,11 @@ func changeDead(a feature.Actor, c feature.Call, w *journal.Write, most int) *rp
 		numbers = numbers[:1]
 		archived = nil
 	}
+	for _, number := range numbers { // a process that has died of crashes may have unread steps
+		if err := a.Journal().CompleteLog(number, a.Read); err != nil {
+			return unread(err)
+		}
+	}
 	if c.Kind == link.TaskResend {
 		i := slices.IndexFunc(numbers, func(n uint64) bool { return needsRewind(a.Journal().Dead(n)) })
 		if i >= 0 {

@@ -94,7 +94,7 @@ func (b *Branch) do(name string, kind statev1.Step_Kind, w *work) (*statev1.Step
 	if err := ended.Deliver(); err != nil {
 		b.script.Refuse(name, err)
 	}
-	return row, b.run().ErrorOf(b.script, name, row)
+	return row, b.run().ErrorOf(b, name, row)
 }
 
 func (b *Branch) First(name string, branches []func(*Branch) error) (int, error) {

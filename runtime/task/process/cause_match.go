@@ -13,7 +13,8 @@ import (
 
 // storedCauses answers errors.Is and errors.As for the error of a step. It has only what is stored, so all runs get the same answers.
 type storedCauses struct {
-	run  *Run
+	// run returns the present run. Kept code has its errors longer than the run that has delivered them.
+	run func() *Run
 	step string
 	all  []*statev1.Cause
 	// script is the pass whose code has got the error, or nil.
@@ -139,16 +140,16 @@ func (s *storedCauses) restoreInterface(c *statev1.Cause, t reflect.Type) (value
 
 // warnOnce logs the first doubtful answer about a type in the method of the process.
 func (s *storedCauses) warnOnce(t reflect.Type, text string) {
-	m := s.run.Method
+	m := s.run().Method
 	if m.WarnsOnce(t) {
-		s.run.Process.Logger.Warn(text, "kind", m.Spec.Kind.Name, "method", m.Spec.Name, "type", t.String())
+		s.run().Process.Logger.Warn(text, "kind", m.Spec.Kind.Name, "method", m.Spec.Name, "type", t.String())
 	}
 }
 
 // refuse ends the run, so that no further step begins. The function of a step or a turn that has begun ends with a panic, because its
 // result would be stored with a wrong answer in it.
 func (s *storedCauses) refuse(mistake error) {
-	s.run.Refuse(mistake)
+	s.run().Refuse(mistake)
 	if script.IsInStep() {
 		panic(mistake)
 	}

@@ -11,7 +11,6 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
-	"github.com/cajun-go/cajun/runtime/task/script"
 )
 
 // Final is an error that a retry cannot change.
@@ -143,9 +142,9 @@ func failureOf(err error) *rpc.Failure {
 // errInternalText is the cause of the error of a step whose text no client of a gateway may see.
 var errInternalText = errors.New("the text of the error is internal")
 
-// ErrorOf returns the final error of a stored step, or nil. The first run gets the same error as all later ones. x is the script
+// ErrorOf returns the final error of a stored step, or nil. The first run gets the same error as all later ones. b is the branch
 // whose code gets it, or nil.
-func (r *Run) ErrorOf(x *script.Script, name string, s *statev1.Step) error {
+func (r *Run) ErrorOf(b *Branch, name string, s *statev1.Step) error {
 	f := s.GetFailure()
 	if f == nil {
 		return nil
@@ -157,5 +156,11 @@ func (r *Run) ErrorOf(x *script.Script, name string, s *statev1.Step) error {
 	if f.GetInternalText() {
 		err = err.WithCause(errInternalText)
 	}
-	return &Final{err: err, step: name, causes: &storedCauses{run: r, step: name, all: r.causesOf(s), script: x}}
+
+	causes := &storedCauses{run: func() *Run { return r }, step: name, all: r.causesOf(s)}
+	if b != nil {
+		causes.run = b.run
+		causes.script = b.script
+	}
+	return &Final{err: err, step: name, causes: causes}
 }

@@ -4,7 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
+	"strings"
 	"sync/atomic"
+	"syscall"
 	"testing"
 	"time"
 
@@ -160,4 +163,25 @@ func TestKeptCodeEnds(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestResumedCodeStopsAtLostCause asks about an error after the run that has delivered it has ended.
+func TestResumedCodeStopsAtLostCause(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		f := new(longFlow)
+		c, pid := f.start(t, 20, func(p *process) error {
+			err := failWith(p, "open", &fs.PathError{Op: "open", Path: "a", Err: syscall.ENOENT})
+			p.Sleep("pause", time.Minute)
+			_, isFound := errors.AsType[*fs.PathError](err)
+			return setEnd(p, isFound)
+		})
+		time.Sleep(2 * time.Minute)
+
+		if end := stateOf(t, pid).GetFields()["end"]; end != nil {
+			t.Fatalf("the workflow has gone on with the answer %v", end)
+		}
+		if l := letter(t, c); !strings.Contains(l.Reason, "could not be stored") {
+			t.Error(l.Reason)
+		}
+	})
 }
