@@ -65,7 +65,7 @@ func (m *DynamicMethod) NoSideEffects() bool { return (*schema.Method)(m).NoSide
 
 // Level returns the delivery level of calls through the node. A caller can raise it with [WithLevel].
 func (m *DynamicMethod) Level(n *Node) guarantee.Level {
-	return (*schema.Method)(m).Level(n.engine)
+	return (*schema.Method)(m).Level(n.engine())
 }
 
 // NewRequest returns an empty message to decode a request into. With binary, the request must be in protobuf's binary form. If this program

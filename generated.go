@@ -230,17 +230,6 @@ func hosting[A any](kind *Kind, handlers []Handler[A]) engine.Host {
 	return h
 }
 
-// HostIfPossible applies the option host if the node has a state store and may host actors. Other nodes start without the actor type.
-func HostIfPossible(host Option) Option {
-	return optionFunc(func(c *config) {
-		before := len(c.Hosts)
-		host.apply(c)
-		for i := range c.Hosts[before:] {
-			c.Hosts[before+i].IsOptional = true
-		}
-	})
-}
-
 // NewQuery returns a query of kind.Indexes[index]. The function pid makes the Pids of the result. The values equal
 // belong to the first fields of the index.
 func NewQuery[V, P any](from Caller, kind *Kind, index int, pid func(Caller, string) P, equal ...any) Query[P, V] {

@@ -36,7 +36,7 @@ var ErrUnreadable = homeclient.ErrUnreadable
 
 // Home returns the named home of the actor types whose option home equals option. The home need not have any actors.
 func (n *Node) Home(option, name string) Home {
-	return Home{homeclient.Home{Service: n.engine.Homes(), Option: option, Name: name}}
+	return Home{homeclient.Home{Service: n.engine().Homes(), Option: option, Name: name}}
 }
 
 // Home is [Node.Home] for use in workflow steps, so that an export or a deletion resumes after a crash. The workflow's actor must not be in

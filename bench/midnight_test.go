@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -28,7 +29,7 @@ func BenchmarkMidnight(b *testing.B) {
 			c.plan(timers, actors)
 			c.jumpTo(c.midnight.Add(-time.Hour)) // all actors leave memory
 			for _, node := range c.nodes {
-				for engine.PartsOf(node.Runtime()).Actors().PassivateIdle() > 0 {
+				for engine.PartsOf(extend.Engine(node)).Actors().PassivateIdle() > 0 {
 					time.Sleep(10 * time.Millisecond)
 				}
 			}
@@ -68,7 +69,7 @@ func (c *crowd) plan(timers, actors int) {
 
 func (c *crowd) jumpTo(t time.Time) {
 	for _, node := range c.nodes {
-		c.check(engine.PartsOf(node.Runtime()).Actors().Clock.AdvanceTo(c.b.Context(), t.UnixNano()))
+		c.check(engine.PartsOf(extend.Engine(node)).Actors().Clock.AdvanceTo(c.b.Context(), t.UnixNano()))
 	}
 }
 

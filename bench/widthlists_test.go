@@ -13,6 +13,7 @@ import (
 	benchv1 "github.com/cajun-go/cajun/bench/gen/bench/v1"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -26,7 +27,7 @@ func BenchmarkWidthLists(b *testing.B) {
 		b.Run(fmt.Sprint("actors=", actors), func(b *testing.B) {
 			var reads atomic.Int64
 			node := startSleepers(b, actors, &reads)
-			admin := node.Runtime().Admin()
+			admin := extend.Engine(node).Admin()
 
 			reads.Store(0)
 			for b.Loop() {

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -56,7 +57,7 @@ func (s Selection) message() (*adminv1.Selection, error) {
 }
 
 func serviceOf(node *cajun.Node) *bulkapi.Service {
-	return bulkapi.New(engine.InspectorOf(node.Runtime()))
+	return bulkapi.New(engine.InspectorOf(extend.Engine(node)))
 }
 
 // ExportOptions configures [Export].
@@ -73,7 +74,7 @@ func Export(ctx context.Context, node *cajun.Node, of Selection, w io.Writer, o 
 	if err != nil {
 		return err
 	}
-	store := engine.InspectorOf(node.Runtime()).State
+	store := engine.InspectorOf(extend.Engine(node)).State
 	if store == nil {
 		return errors.New("nothing was exported, because the node has no state store: use a node that has one")
 	}

@@ -13,6 +13,7 @@ import (
 	"log/slog"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/readonly"
 	"github.com/cajun-go/cajun/internal/store/etcdfolder"
 	"github.com/cajun-go/cajun/metadata"
@@ -34,7 +35,7 @@ import (
 //
 //go:noinline // see "Compile time" in docs/architecture.md
 func With(dir string) cajun.Option {
-	owns := cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	owns := extend.WithConfig(func(c *engine.Config) error {
 		c.OwnsStores = true
 		return nil
 	})

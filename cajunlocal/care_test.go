@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunlocal"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/state"
@@ -30,7 +31,7 @@ func TestNoTimeLimits(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer node.Close()
-	cluster, err := node.Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+	cluster, err := extend.Engine(node).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 	if err != nil || cluster.GetMembers()[0].GetLoad().GetLeaseLeft().AsDuration().Hours() < 24*365 {
 		t.Errorf("the lease can end in a pause: %v, %v", cluster.GetMembers(), err)
 	}

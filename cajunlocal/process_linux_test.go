@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/hello/v1/hellov1cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -116,7 +117,7 @@ func TestFullDisk(t *testing.T) {
 	if _, err := hellov1cajun.NewVisitorPid(node, "in another shard").Greet(t.Context(), new(hellov1.GreetRequest)); err == nil {
 		t.Error("a full disk has taken a new actor")
 	}
-	cluster, _ := node.Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+	cluster, _ := extend.Engine(node).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 	if got := cluster.GetMembers()[0].GetLoad().GetFullStore(); !strings.Contains(got, "remove other files from that disk") {
 		t.Errorf("the status has the reason %q", got)
 	}

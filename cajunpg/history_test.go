@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
@@ -97,7 +98,7 @@ func TestHistoryInSQL(t *testing.T) {
 		}
 	}
 	change("ann", "7", &auditv1.Request{Set: &auditv1.AccountState{Address: &auditv1.Address{City: "Bern", Street: "Way", DoorCode: "1"}}})
-	_, err = operator.EraseHistory(cajun.WithPrincipal(t.Context(), "olga"), bulkapi.New(engine.InspectorOf(node.Runtime())), auditv1cajun.AccountKind,
+	_, err = operator.EraseHistory(cajun.WithPrincipal(t.Context(), "olga"), bulkapi.New(engine.InspectorOf(extend.Engine(node))), auditv1cajun.AccountKind,
 		"7", []string{"owner", "address.city", "tags"})
 	want := []string{"owner (erased by olga)", "pin (hidden)", "tags (erased by olga)", "tags[(erased)] <nil>",
 		`address {"city":"(erased by olga)","street":"Way","door_code":(hidden)}`}

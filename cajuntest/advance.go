@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -135,7 +136,7 @@ func (c *Cluster) isReachable(h *host) bool {
 	case <-h.node.Done():
 		return false
 	default:
-		return h.gate.isOpen() && h.node.Err() == nil && engine.PartsOf(h.node.Runtime()).Actors().Clock != nil
+		return h.gate.isOpen() && h.node.Err() == nil && engine.PartsOf(extend.Engine(h.node)).Actors().Clock != nil
 	}
 }
 
@@ -157,7 +158,7 @@ func (c *Cluster) newAdvance() *advance {
 // now returns the cluster's time in Unix nanoseconds, or 0 if no node runs.
 func (c *Cluster) now() (latest int64) {
 	for _, n := range c.reachable() {
-		latest = max(latest, engine.PartsOf(n.Runtime()).Actors().Clock.Now())
+		latest = max(latest, engine.PartsOf(extend.Engine(n)).Actors().Clock.Now())
 	}
 	return latest
 }
@@ -165,7 +166,7 @@ func (c *Cluster) now() (latest int64) {
 // latest returns the time from which the nodes count new waits, or 0 if no node runs. It is ahead of now by the latency of the link.
 func (c *Cluster) latest() (latest int64) {
 	for _, n := range c.reachable() {
-		latest = max(latest, engine.PartsOf(n.Runtime()).Actors().Clock.Latest())
+		latest = max(latest, engine.PartsOf(extend.Engine(n)).Actors().Clock.Latest())
 	}
 	return latest
 }
@@ -177,7 +178,7 @@ func (a *advance) jump(at int64) {
 	ctx, cancel := context.WithTimeout(context.Background(), workTimeout)
 	defer cancel()
 	for _, n := range a.c.reachable() {
-		err := engine.PartsOf(n.Runtime()).Actors().Clock.AdvanceTo(ctx, at)
+		err := engine.PartsOf(extend.Engine(n)).Actors().Clock.AdvanceTo(ctx, at)
 		if err != nil && slices.Contains(a.c.reachable(), n) { // the node was not killed meanwhile
 			a.c.t.Fatalf("cajuntest: %s: %v", n.Name(), err)
 		}
@@ -231,11 +232,11 @@ func (a *advance) finishTurns() {
 	sawLock := false
 	isOpen := func(id transaction.ID) bool { // a fault may hold the decision back
 		sawLock = true
-		return a.c.isDisturbed() || slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return engine.PartsOf(n.Runtime()).Actors().Decision(id, false).Open })
+		return a.c.isDisturbed() || slices.ContainsFunc(nodes, func(n *cajun.Node) bool { return engine.PartsOf(extend.Engine(n)).Actors().Decision(id, false).Open })
 	}
 	await := func() {
 		for _, n := range nodes {
-			a.isStuck = a.isStuck || !engine.PartsOf(n.Runtime()).Actors().AwaitFinished(ctx, isOpen)
+			a.isStuck = a.isStuck || !engine.PartsOf(extend.Engine(n)).Actors().AwaitFinished(ctx, isOpen)
 		}
 	}
 	await()
@@ -253,7 +254,7 @@ func (a *advance) keepUp(due []journal.Work) (isServed bool) {
 		is, asked := served[w.Actor.Shard]
 		if !asked {
 			is = slices.ContainsFunc(nodes, func(n *cajun.Node) bool {
-				return engine.PartsOf(n.Runtime()).Actors().KeepUpShard(w.Actor.Shard, &running)
+				return engine.PartsOf(extend.Engine(n)).Actors().KeepUpShard(w.Actor.Shard, &running)
 			})
 			served[w.Actor.Shard] = is
 		}
@@ -279,7 +280,7 @@ func (a *advance) pruneKeys() {
 	ctx, cancel := context.WithTimeout(context.Background(), faultTimeout)
 	defer cancel()
 	for _, n := range a.c.reachable() {
-		engine.PartsOf(n.Runtime()).Actors().PruneKeys(ctx)
+		engine.PartsOf(extend.Engine(n)).Actors().PruneKeys(ctx)
 	}
 }
 
@@ -288,7 +289,7 @@ func (a *advance) passivate() {
 	for began := time.Now(); time.Since(began) < faultTimeout; <-time.After(firstPause) {
 		leaving := 0
 		for _, n := range a.c.reachable() {
-			leaving += engine.PartsOf(n.Runtime()).Actors().PassivateIdle()
+			leaving += engine.PartsOf(extend.Engine(n)).Actors().PassivateIdle()
 		}
 		if leaving == 0 {
 			return
@@ -303,7 +304,7 @@ func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 	stores := a.c.stores()
 	idle := int64(0)
 	if nodes := a.c.reachable(); len(nodes) > 0 {
-		clock := engine.PartsOf(nodes[0].Runtime()).Actors().Clock
+		clock := engine.PartsOf(extend.Engine(nodes[0])).Actors().Clock
 		idle = clock.Now() - clock.Elapsed()
 	}
 	// Work can pass from a shard that is not read yet to one that was read. So only a look without commits proves that none is due.
@@ -329,7 +330,7 @@ func (a *advance) upcoming() (due []journal.Work, next int64, err error) {
 // atWork returns the work that runs, although the store may not show it as due.
 func (a *advance) atWork() (running []journal.Work) {
 	for _, n := range a.c.reachable() {
-		for _, actor := range engine.PartsOf(n.Runtime()).Actors().QueuesAtWork() {
+		for _, actor := range engine.PartsOf(extend.Engine(n)).Actors().QueuesAtWork() {
 			running = append(running, journal.Work{Actor: actor})
 		}
 	}
@@ -349,7 +350,7 @@ func (c *Cluster) stores() map[string]state.Store {
 		if h.gate.given.Link.Transport != c.transport {
 			c.agendas.forget() // nodes that the test has started itself may commit, too
 		}
-		for kind := range engine.PartsOf(h.node.Runtime()).Actors().Kinds {
+		for kind := range engine.PartsOf(extend.Engine(h.node)).Actors().Kinds {
 			if stores[kind] == nil {
 				stores[kind] = h.gate.state
 			}

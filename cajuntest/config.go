@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
@@ -21,7 +22,7 @@ func (c *Cluster) base(name string, g *gate, clock *machineClock) cajun.Option {
 		cajun.WithMetadata(c.metadata), cajun.WithState(c.state), cajun.WithTransport(c.transport),
 		cajun.WithName(name), cajun.WithClock(clock),
 		cajun.WithProcessReplay(true), cajun.WithWaitSkipping(true),
-		cajun.WithRuntimeConfig(func(cfg *engine.Config) error { cfg.ComparesReads = true; return nil }),
+		extend.WithConfig(func(cfg *engine.Config) error { cfg.ComparesReads = true; return nil }),
 		cajun.WithLogger(slog.New(gatedLog{log, g})),
 	)
 }
@@ -29,7 +30,7 @@ func (c *Cluster) base(name string, g *gate, clock *machineClock) cajun.Option {
 // finish returns the option that comes after those of the test. It puts each store behind the gate of the node, and notes
 // in the gate what the test has replaced.
 func (c *Cluster) finish(g *gate) cajun.Option {
-	return cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
+	return extend.WithConfig(func(cfg *engine.Config) error {
 		g.given = *cfg
 		if checker, isChecked := cfg.ProcessObserver.(processChecker); isChecked {
 			checker.noteNode(cfg)
@@ -128,7 +129,7 @@ func (c *Cluster) checkState(s state.Store) error {
 // asClient returns the option that turns the options of Start into those of the client. If Start has no stores, link or
 // name of the cluster, the client takes those that Add has given to a node.
 func (c *Cluster) asClient(clock *machineClock) cajun.Option {
-	return cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
+	return extend.WithConfig(func(cfg *engine.Config) error {
 		if node := c.model(); node != nil {
 			if cfg.Metadata == c.metadata {
 				cfg.Metadata = node.Metadata

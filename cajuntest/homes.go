@@ -2,6 +2,7 @@ package cajuntest
 
 import (
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -12,7 +13,7 @@ import (
 // For an actor type without homes, the whole key counts as the home. A node does not start if a field is unique across homes. The option
 // works with every state store.
 func WithDatabasePerHome() cajun.Option {
-	return cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	return extend.WithConfig(func(c *engine.Config) error {
 		c.SeparatesHomes = true
 		return nil
 	})

@@ -16,6 +16,7 @@ import (
 	"unicode"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/processcheck"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -58,7 +59,7 @@ func CheckProcesses(t testing.TB) cajun.Option {
 			t.Error("cajuntest: CheckProcesses has checked nothing: pass it to Start, for a cluster with nodes")
 		}
 	})
-	return cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
+	return extend.WithConfig(func(cfg *engine.Config) error {
 		cfg.ProcessObserver = r
 		return nil
 	})
@@ -151,7 +152,7 @@ func (r *processRecorder) check() {
 	r.hasChecked = true
 	ctx := context.Background()
 	hosts := slices.Collect(maps.Values(r.hosts))
-	program := cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
+	program := extend.WithConfig(func(cfg *engine.Config) error {
 		cfg.Hosts = hosts
 		return nil
 	})

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/internal/simulation"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -45,7 +46,7 @@ func (c simCluster) Launch(isClient bool, program, last cajun.Option) (int, erro
 
 // refuseReplacements returns an option that refuses what a run could not disturb, and what would stop the time of its bubble.
 func (c simCluster) refuseReplacements(h *host) cajun.Option {
-	return cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
+	return extend.WithConfig(func(cfg *engine.Config) error {
 		switch {
 		case cfg.State != c.state || cfg.Metadata != c.metadata || len(cfg.OpenStores) > 0:
 			return errors.New("a simulation has its own stores: leave out the options that set one, and test SQL statements with cajuntest.Start")

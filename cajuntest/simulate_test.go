@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation"
 	mistakesv1 "github.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/mistakes/v1/mistakesv1cajun"
@@ -88,7 +89,7 @@ type undrainable struct {
 }
 
 func (c undrainable) Launch(isClient bool, program, last cajun.Option) (int, error) {
-	return c.Cluster.Launch(isClient, program, cajun.Options(last, cajun.WithRuntimeConfig(func(cfg *engine.Config) error {
+	return c.Cluster.Launch(isClient, program, cajun.Options(last, extend.WithConfig(func(cfg *engine.Config) error {
 		cfg.Metadata = refusingDrains{cfg.Metadata, c.refused}
 		return nil
 	})))

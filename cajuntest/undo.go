@@ -1,6 +1,9 @@
 package cajuntest
 
-import "github.com/cajun-go/cajun"
+import (
+	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
+)
 
 // WithUndo returns an option for Start that runs each handler twice, with a rollback in between. Ordinary tests then find code that a
 // rollback breaks: a side effect that is not idempotent, a Go field that has to survive a rollback, or with UNDO_KEEP, a field that the
@@ -13,4 +16,4 @@ import "github.com/cajun-go/cajun"
 // A handler runs only once if it fails, or if it or an actor that it calls does something that cannot be rolled back: a call outside the
 // transaction, as with AT_MOST_ONCE, or a change of an actor without state. Streams, workflows and dry runs also run once. A passing test
 // therefore does not prove that every rollback is harmless.
-func WithUndo() cajun.Option { return cajun.WithHandlerReplay() }
+func WithUndo() cajun.Option { return extend.WithHandlerReplay() }

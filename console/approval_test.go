@@ -15,6 +15,7 @@ import (
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/testserver"
@@ -90,7 +91,7 @@ func TestApprovalsHideFieldsThatGetTheOptionLater(t *testing.T) {
 // TestArgumentsStayWhileTheSameFieldsAreHidden has the arguments of a statement, which do not tell from which fields they are made.
 func TestArgumentsStayWhileTheSameFieldsAreHidden(t *testing.T) {
 	const kind = auditv1cajun.AccountKind
-	kinds := effect.Kinds(cajuntest.Start(t, 1, new(auditlog.Program).Host()...).Node(0).Runtime().Kind)
+	kinds := effect.Kinds(extend.Engine(cajuntest.Start(t, 1, new(auditlog.Program).Host()...).Node(0)).Kind)
 	stored := &effectv1.Effect{Actors: []*effectv1.Actor{{Kind: kind, Key: "a",
 		Tasks: []*effectv1.Task{{Type: effectv1.Task_TYPE_STATEMENT, Sql: "select $1", Arguments: []string{"4711"}}}}}}
 	present, _ := kinds.HashOfHidden(t.Context(), kind, stored)

@@ -14,6 +14,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
@@ -41,7 +42,7 @@ func (s *server) serveBulk(ctx context.Context, next connect.ServerFunc, spec co
 	if err != nil && b.event != nil {
 		s.log.Warn("an operator's request failed", "operator", a.operator.Name, "error", err)
 		b.event.Text, b.event.Detail = b.event.GetText()+", and gets an error", cut(err.Error())
-		s.node.Runtime().Announce(b.event)
+		extend.Engine(s.node).Announce(b.event)
 		s.runs.forget(b.run) // the next request may be the first one that succeeds
 	}
 	return err
@@ -114,7 +115,7 @@ func (b *bulkStream) announce(method string, request proto.Message, facts string
 		text = "an operator exports data"
 	}
 	b.server.log.Info(text, "operator", b.operator.Name, "method", method, "user", cut(b.user), "request", b.event.GetText())
-	b.server.node.Runtime().Announce(b.event)
+	extend.Engine(b.server.node).Announce(b.event)
 }
 
 // Send sends a reply. It ends an export whose operator has lost a right.

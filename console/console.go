@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/input"
 	"github.com/cajun-go/cajun/internal/servertls"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
@@ -78,7 +79,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 		scheme = "https"
 	}
 	serve := servertls.Prepare(s.http, c.tls, "console", s.log)
-	limited := &input.Listener{Listener: l, Budget: engine.InputOf(n.Runtime()), Most: maxConnections}
+	limited := &input.Listener{Listener: l, Budget: engine.InputOf(extend.Engine(n)), Most: maxConnections}
 	limited.Prepare(s.http)
 	s.serving.Go(func() {
 		if err := serve(limited); !errors.Is(err, http.ErrServerClosed) {
@@ -104,21 +105,21 @@ func (s *server) Close() error {
 // handler returns the handler of all paths.
 func (s *server) handler() http.Handler {
 	api := connect.NewServer(readAhead, s.guard)
-	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: s.node.Runtime().Admin(), Node: s.node,
+	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: extend.Engine(s.node).Admin(), Node: s.node,
 		Operator: func(ctx context.Context) string { return admissionFrom(ctx).operator.Name }})
-	adminv1connect.RegisterCollectionServiceHandler(api, s.node.Runtime().Collections())
-	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: s.node.Runtime().Homes(), Node: s.node})
-	adminv1connect.RegisterQueueServiceHandler(api, s.node.Runtime().Queues())
-	adminv1connect.RegisterProcessServiceHandler(api, s.node.Runtime().Processes())
-	adminv1connect.RegisterVersionServiceHandler(api, s.node.Runtime().Versions())
-	adminv1connect.RegisterLiveServiceHandler(api, s.node.Runtime().Live())
-	adminv1connect.RegisterDropServiceHandler(api, s.node.Runtime().Drops())
-	bulk := bulkapi.New(engine.InspectorOf(s.node.Runtime()))
+	adminv1connect.RegisterCollectionServiceHandler(api, extend.Engine(s.node).Collections())
+	adminv1connect.RegisterHomeServiceHandler(api, approval.Homes{HomeServiceHandler: extend.Engine(s.node).Homes(), Node: s.node})
+	adminv1connect.RegisterQueueServiceHandler(api, extend.Engine(s.node).Queues())
+	adminv1connect.RegisterProcessServiceHandler(api, extend.Engine(s.node).Processes())
+	adminv1connect.RegisterVersionServiceHandler(api, extend.Engine(s.node).Versions())
+	adminv1connect.RegisterLiveServiceHandler(api, extend.Engine(s.node).Live())
+	adminv1connect.RegisterDropServiceHandler(api, extend.Engine(s.node).Drops())
+	bulk := bulkapi.New(engine.InspectorOf(extend.Engine(s.node)))
 	bulk.CheckHidden = checkHidden
 	adminv1connect.RegisterBulkServiceHandler(api, bulk)
 	mux := http.NewServeMux()
 	connecthttp.Mount(mux, api, connecthttp.WithReadMaxBytes(maxRequest), connecthttp.WithGRPC(), connecthttp.WithGRPCWeb(),
-		connecthttp.WithCodecs(input.NewBinaryCodec(nil), input.NewJSONCodec()), connecthttp.WithCompressors(input.Gzip(engine.InputOf(s.node.Runtime()))))
+		connecthttp.WithCodecs(input.NewBinaryCodec(nil), input.NewJSONCodec()), connecthttp.WithCompressors(input.Gzip(engine.InputOf(extend.Engine(s.node)))))
 	mux.Handle("/", s.forOperators(ui.Handler()))
 	mux.Handle("GET /metrics", s.forOperators(http.HandlerFunc(s.metrics)))
 	probes := http.NewServeMux()
@@ -135,7 +136,7 @@ func (s *server) check(next http.Handler) http.Handler {
 				"IP address, or add the name with console.WithHosts", r.Host))
 			return
 		}
-		if now, isKnown := s.node.Runtime().ClusterTime(); isKnown {
+		if now, isKnown := extend.Engine(s.node).ClusterTime(); isKnown {
 			w.Header().Set("Cajun-Time", now.UTC().Format(time.RFC3339Nano)) // for the ages of stored tasks
 		}
 		w.Header().Set("X-Accel-Buffering", "no") // otherwise nginx holds back the messages of streams

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/admin/processview"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -47,8 +48,8 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 		ctx = processview.WithHidden(ctx)
 	}
 	changes := spec.IdempotencyLevel != connect.IdempotencyNoSideEffects
-	g := &guarded{ServerStream: stream, operator: a.operator, renamed: s.node.Runtime().Renamed,
-		tokens: pageTokens{procedure: spec.Procedure, cipher: func() (cipher.AEAD, error) { return engine.InspectorOf(s.node.Runtime()).Cipher(ctx) }}}
+	g := &guarded{ServerStream: stream, operator: a.operator, renamed: extend.Engine(s.node).Renamed,
+		tokens: pageTokens{procedure: spec.Procedure, cipher: func() (cipher.AEAD, error) { return engine.InspectorOf(extend.Engine(s.node)).Cipher(ctx) }}}
 	if !changes {
 		return next(ctx, spec, g)
 	}
@@ -72,7 +73,7 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 			return
 		}
 		log.Info("an operator changes the cluster", "request", string(text))
-		s.node.Runtime().Announce(event) // before the change, which may stop this node
+		extend.Engine(s.node).Announce(event) // before the change, which may stop this node
 	}
 	err := next(cajun.WithPrincipal(ctx, rpc.OperatorPrincipal(cut(a.operator.Name))), spec, g) // for the histories of actors
 	if err != nil && !isRead {
@@ -80,7 +81,7 @@ func (s *server) serve(ctx context.Context, next connect.ServerFunc, spec connec
 	}
 	if err != nil && event != nil {
 		event.Text, event.Detail = event.GetText()+", and gets an error", cut(err.Error())
-		s.node.Runtime().Announce(event)
+		extend.Engine(s.node).Announce(event)
 	}
 	return err
 }
@@ -91,7 +92,7 @@ func (s *server) withNodeName(request proto.Message) proto.Message {
 	if !isDrain {
 		return request
 	}
-	if m := engine.InspectorOf(s.node.Runtime()).View.Find(r.GetNode()); m != nil {
+	if m := engine.InspectorOf(extend.Engine(s.node)).View.Find(r.GetNode()); m != nil {
 		return &adminv1.DrainNodeRequest{Node: m.Name}
 	}
 	return request
@@ -104,7 +105,7 @@ func (s *server) onlyReads(ctx context.Context, request proto.Message) bool {
 	case *adminv1.WatchCallRequest:
 		return true
 	case *adminv1.CallActorRequest:
-		if kind, err := s.node.Runtime().Kind(ctx, r.GetKind()); err == nil {
+		if kind, err := extend.Engine(s.node).Kind(ctx, r.GetKind()); err == nil {
 			m, _ := kind.Method(r.GetMethod())
 			return m != nil && m.NoSideEffects()
 		}

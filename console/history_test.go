@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
@@ -51,7 +52,7 @@ func TestHistoryNamesOperators(t *testing.T) {
 	_, err := api.CallActor(ctx, &adminv1.CallActorRequest{Kind: kind, Key: "a", Method: "Change", RequestJson: `{"set":{"limit":5}}`, AnyEffect: true})
 	check(t, "the call", err, 0)
 
-	described, err := s.Node(0).Runtime().Kind(ctx, kind)
+	described, err := extend.Engine(s.Node(0)).Kind(ctx, kind)
 	check(t, "the kind", err, 0)
 	for _, principal := range []string{"agent", ""} {
 		c := effect.Proposal{Kind: described, Key: "a", Principal: principal, Name: "tool", Request: program.Do(func(ctx context.Context, a *auditlog.Actor) error {
@@ -63,7 +64,7 @@ func TestHistoryNamesOperators(t *testing.T) {
 		if principal != "" {
 			c.Headers = map[string]string{"cajun-principal": principal}
 		}
-		preview, err := engine.PartsOf(s.Node(0).Runtime()).Effects().Try(ctx, c)
+		preview, err := engine.PartsOf(extend.Engine(s.Node(0))).Effects().Try(ctx, c)
 		id, asking := approval.Ask(ctx, s.Node(0), c, preview)
 		_, deciding := api.DecideApproval(ctx, &adminv1.DecideApprovalRequest{Id: id, EffectId: preview.ForOperators})
 		check(t, "the approval", cmp.Or(err, asking, deciding), 0)

@@ -10,6 +10,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connecthttp"
 
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/input"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -19,7 +20,7 @@ import (
 
 // charge charges a request to the node's budget, and limits the time for its body. A probe is answered even if the budget is full.
 func (s *server) charge(probes *http.ServeMux, others http.Handler) http.Handler {
-	memory := engine.InputOf(s.node.Runtime())
+	memory := engine.InputOf(extend.Engine(s.node))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		request := new(input.Request)
 		full := request.Begin(memory, w, r, timeBody(w, r))

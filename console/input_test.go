@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/console"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -71,7 +72,7 @@ func TestRequestsCountAgainstTheBudget(t *testing.T) {
 	}
 	s.wantStatus(t, callPath, call(`{\"name\":1`+strings.Repeat("0", 200_000)+"}"), http.StatusBadRequest, "left out")
 
-	memory := engine.InputOf(s.Node(0).Runtime())
+	memory := engine.InputOf(extend.Engine(s.Node(0)))
 	_, size := memory.Use()
 	others := memory.NewClient(nil)
 	charge := others.NewCharge()

@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Proposal, stream connect.ServerStream) error {
@@ -24,7 +25,7 @@ func (c *caller) serveDetour(ctx context.Context, in *inbound, call effect.Propo
 		}
 		return known[[2]string{kind, key}]
 	}
-	reply, err := in.detour.Call(ctx, DetouredCall{Proposal: call,
+	reply, err := in.detour.Call(ctx, extend.DetouredCall{Proposal: call,
 		Authorized: in.asking(string(call.Kind.Descriptor().FullName()), in.method, call.Key),
 		ForClient:  func(e *cajun.Effect) *cajun.Effect { return effect.ForClient(e, access) }})
 	if e := new(connect.Error); errors.Is(err, cajun.ErrNoPreview) && errors.As(err, &e) {

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/net/netutil"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/input"
 	"github.com/cajun-go/cajun/internal/servertls"
 )
@@ -60,7 +61,7 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	if err := errors.Join(append(c.errs, checkAddress(addr, c))...); err != nil {
 		return nil, err
 	}
-	h := newHandler(n.Runtime(), c)
+	h := newHandler(extend.Engine(n), c)
 	if err := startExtensions(h, n); err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // inbound is the HTTP request of a call.
@@ -15,7 +16,7 @@ type inbound struct {
 	address
 	request  *http.Request
 	response *response
-	detour   Detour
+	detour   extend.Detour
 	// pass is set if the call is for a watch.
 	pass *pass
 	// opened is called when the actor has opened the stream. It may be nil.

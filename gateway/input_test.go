@@ -24,19 +24,20 @@ import (
 	"github.com/cajun-go/cajun/gateway"
 	vaultv1 "github.com/cajun-go/cajun/gateway/internal/gen/vault/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/vault/v1/vaultv1cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 func heldInput(n *cajun.Node) int64 {
-	used, _ := engine.InputOf(n.Runtime()).Use()
+	used, _ := engine.InputOf(extend.Engine(n)).Use()
 	return used
 }
 
 // leaveRoom fills a node's budget, so that large requests have only some bytes left.
 func leaveRoom(n *cajun.Node, bytes int64) (release func()) {
-	memory := engine.InputOf(n.Runtime())
+	memory := engine.InputOf(extend.Engine(n))
 	used, size := memory.Use()
 	client := memory.NewClient(nil)
 	charge := client.NewCharge()
@@ -46,7 +47,7 @@ func leaveRoom(n *cajun.Node, bytes int64) (release func()) {
 
 // leaveRoomForSmall is leaveRoom for all requests.
 func leaveRoomForSmall(n *cajun.Node, bytes int64) (release func()) {
-	_, size := engine.InputOf(n.Runtime()).Use()
+	_, size := engine.InputOf(extend.Engine(n)).Use()
 	return leaveRoom(n, bytes-size/8*2)
 }
 

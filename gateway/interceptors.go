@@ -100,8 +100,8 @@ func authorizeOwnService(f Authorizer) connect.ServerInterceptor {
 			if err != nil {
 				return err
 			}
-			if in.detour.principal != nil {
-				*in.detour.principal = principal
+			if in.detour.Principal != nil {
+				*in.detour.Principal = principal
 			}
 			return next(ctx, spec, stream)
 		}

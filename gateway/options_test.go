@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -58,9 +59,9 @@ func (p teapot) Close()                                         { close(p.closed
 func TestExtend(t *testing.T) {
 	o := open(t)
 	pot := teapot{make(chan struct{})}
-	added := o.Add(gateway.With("127.0.0.1:0", gateway.Extend(gateway.Extension{
+	added := o.Add(gateway.With("127.0.0.1:0", extend.WithExtension(extend.Extension{
 		Path: "/tea", Documents: map[string]http.Handler{"/menu": pot}, Node: cajun.WithName("kitchen"),
-		Start: func(*cajun.Node, gateway.Port) (gateway.ExtensionHandler, error) { return pot, nil },
+		Start: func(*cajun.Node, extend.Port) (extend.ExtensionHandler, error) { return pot, nil },
 	})))
 	for _, path := range []string{"/tea", "/menu"} {
 		res, err := http.Get(o.base(added) + path)

@@ -14,11 +14,12 @@ import (
 
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/schema"
 )
 
 func startExtensions(h *handler, n *cajun.Node) (err error) {
-	h.extensions = make(map[string]ExtensionHandler)
+	h.extensions = make(map[string]extend.ExtensionHandler)
 	for _, e := range h.config.extensions {
 		if h.extensions[e.Path] != nil {
 			return fmt.Errorf("gateway: two options serve %s: remove one", e.Path)
@@ -53,7 +54,7 @@ func serveExtension(h *handler, t *transfer, r *http.Request) bool {
 	return true
 }
 
-// port implements Port.
+// port implements extend.Port.
 type port struct{ handler *handler }
 
 func (p port) HasAuthorizer() bool { return p.handler.config.authorize != nil }
@@ -67,7 +68,7 @@ func (p port) Methods(ctx context.Context, name string) (*schema.Kind, []*schema
 	return kind, publicMethods(kind), nil
 }
 
-func (p port) Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d Detour) ([]byte, error) {
+func (p port) Call(ctx context.Context, r *http.Request, kind, method, key string, request []byte, d extend.Detour) ([]byte, error) {
 	inner := r.Clone(ctx)
 	inner.Method, inner.Body, inner.ContentLength = http.MethodPost, io.NopCloser(bytes.NewReader(request)), int64(len(request))
 	for _, name := range []string{"Content-Encoding", "Content-Length", "Connect-Timeout-Ms", "Connect-Protocol-Version", cajun.IdempotencyKeyHeader, KeyHeader} {
@@ -88,7 +89,7 @@ const ToolsService = "cajun.gateway.Tools"
 
 func (p port) Admit(r *http.Request) error {
 	var principal string
-	_, err := p.Call(r.Context(), r, ToolsService, "List", "", []byte("{}"), Detour{Via: ViaTool, principal: &principal})
+	_, err := p.Call(r.Context(), r, ToolsService, "List", "", []byte("{}"), extend.Detour{Via: ViaTool, Principal: &principal})
 	r.Header.Set(PrincipalHeader, principal)
 	return err
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -73,7 +74,7 @@ func servePreview(h *handler, t *transfer, r *http.Request, approved, path strin
 	var result effect.TryResult
 	r = r.Clone(r.Context())
 	r.Body = t
-	got := record(h, t, r, a, Detour{Via: ViaPreview, Call: func(ctx context.Context, c DetouredCall) (_ proto.Message, err error) {
+	got := record(h, t, r, a, extend.Detour{Via: ViaPreview, Call: func(ctx context.Context, c extend.DetouredCall) (_ proto.Message, err error) {
 		c.Approved = approved
 		result, err = engine.PartsOf(h.node).Effects().Try(ctx, c.Proposal)
 		if err == nil {

@@ -3,6 +3,8 @@ package gateway
 import (
 	"bytes"
 	"net/http"
+
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // recorded is a response in memory.
@@ -16,7 +18,7 @@ func (r *recorded) Header() http.Header    { return r.header }
 func (r *recorded) WriteHeader(status int) { r.status = status }
 
 // record serves a request with JSON, which it changes, and returns the response. The deadline of from ends a read of its body.
-func record(h *handler, from http.ResponseWriter, r *http.Request, a address, d Detour) *recorded {
+func record(h *handler, from http.ResponseWriter, r *http.Request, a address, d extend.Detour) *recorded {
 	got := &recorded{header: make(http.Header), status: http.StatusOK}
 	r.Header.Del("Accept-Encoding")
 	t := newTransfer(got, r, h.config.transferTimeout)

@@ -19,6 +19,7 @@ import (
 	deskv1 "github.com/cajun-go/cajun/gateway/internal/gen/desk/v1"
 	"github.com/cajun-go/cajun/gateway/internal/gen/desk/v1/deskv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -275,7 +276,7 @@ func TestDynamicStreams(t *testing.T) {
 	o := open(t)
 	for node := range 3 {
 		n := o.Node(node)
-		kind, err := n.Runtime().Kind(testContext(t), deskv1cajun.DeskKind)
+		kind, err := extend.Engine(n).Kind(testContext(t), deskv1cajun.DeskKind)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -286,7 +287,7 @@ func TestDynamicStreams(t *testing.T) {
 		}
 		for _, binary := range []bool{false, true} {
 			ctx, cancel := context.WithCancel(testContext(t))
-			events, err := watch.Open(ctx, n.Runtime(), "dynamic", watch.NewRequest(binary))
+			events, err := watch.Open(ctx, extend.Engine(n), "dynamic", watch.NewRequest(binary))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -300,10 +301,10 @@ func TestDynamicStreams(t *testing.T) {
 			}
 			cancel()
 		}
-		if _, err := watch.Call(testContext(t), n.Runtime(), "dynamic", watch.NewRequest(false)); connect.CodeOf(err) != connect.CodeUnimplemented {
+		if _, err := watch.Call(testContext(t), extend.Engine(n), "dynamic", watch.NewRequest(false)); connect.CodeOf(err) != connect.CodeUnimplemented {
 			t.Errorf("Call of a stream: %v", err)
 		}
-		if _, err := add.Open(testContext(t), n.Runtime(), "dynamic", add.NewRequest(false)); connect.CodeOf(err) != connect.CodeUnimplemented {
+		if _, err := add.Open(testContext(t), extend.Engine(n), "dynamic", add.NewRequest(false)); connect.CodeOf(err) != connect.CodeUnimplemented {
 			t.Errorf("Open of a call: %v", err)
 		}
 	}

@@ -22,6 +22,8 @@ import (
 	"github.com/cajun-go/cajun/gateway/internal/board"
 	boardv1 "github.com/cajun-go/cajun/gateway/internal/gen/board/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/schema"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -176,8 +178,8 @@ func TestWatchFollowsSchema(t *testing.T) {
 			t.Fatalf("got %q", got)
 		}
 		// Like the calls of other clients, this makes the node read the schema again.
-		kind := func() *gateway.KindSchema {
-			k, err := n.Runtime().Kind(t.Context(), "sign.v1.Sign")
+		kind := func() *schema.Kind {
+			k, err := extend.Engine(n).Kind(t.Context(), "sign.v1.Sign")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -188,7 +190,7 @@ func TestWatchFollowsSchema(t *testing.T) {
 		p.after(time.Second)
 		count.Store(1)
 		write, _ := kind().Method("Write")
-		if _, err := write.Call(t.Context(), n.Runtime(), "a", write.NewRequest(false)); err != nil {
+		if _, err := write.Call(t.Context(), extend.Engine(n), "a", write.NewRequest(false)); err != nil {
 			t.Fatal(err)
 		}
 		if got := p.after(time.Second); !strings.Contains(got, `{"count":1,"who":"ann"}`) || strings.Count(got, "count") != 1 {

@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/schema"
 )
 
@@ -46,7 +47,7 @@ type pass struct {
 func (w *watch) pass(ctx context.Context, charge *budget.Charge, end routeEnd) *pass {
 	p := &pass{watch: w, end: end, charge: charge}
 	s := w.stream
-	in := &inbound{address: w.address, request: s.request, detour: Detour{Via: ViaWatch}, pass: p, noCallStatus: s.config.noCallStatus,
+	in := &inbound{address: w.address, request: s.request, detour: extend.Detour{Via: ViaWatch}, pass: p, noCallStatus: s.config.noCallStatus,
 		response: &response{transfer: &transfer{ResponseWriter: &recorded{header: make(http.Header)}}}}
 	info := &connect.CallInfo{Spec: specOf(w.service, w.target.Descriptor()), PeerAddr: s.info.PeerAddr, Protocol: s.info.Protocol,
 		Codec: connect.CodecNameJSON, TransportInfo: s.info.TransportInfo}

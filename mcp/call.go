@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/input"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -53,7 +54,7 @@ func (t *tool) handle(ctx context.Context, r *sdk.CallToolRequest) (*sdk.CallToo
 			return failed("Nothing has changed, because the user has not approved the call. Do not repeat it unless the user asks for that."), nil
 		}
 	}
-	detour := gateway.Detour{Via: gateway.ViaTool}
+	detour := extend.Detour{Via: gateway.ViaTool}
 	if !t.method.NoSideEffects() {
 		detour.Call = c.try
 	}
@@ -96,7 +97,7 @@ func failed(format string, args ...any) *sdk.CallToolResult {
 }
 
 // try makes a call that can change something, or finds somebody who approves it.
-func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Message, error) {
+func (c *toolCall) try(ctx context.Context, call extend.DetouredCall) (proto.Message, error) {
 	if call.Principal == "" && !c.isSingleUser {
 		c.answer = failed("Nothing has changed, because the server does not know the user: log in first.")
 		c.exchange.needsLogin.Store(true)
@@ -105,9 +106,9 @@ func (c *toolCall) try(ctx context.Context, call gateway.DetouredCall) (proto.Me
 	call.Name = fmt.Sprint("tool ", c.repeat)
 	call.Approved = c.approved
 	if c.permit != nil {
-		call.Permit = func(e *cajun.Effect) bool { return c.permit(call.Authorized, e) }
+		call.Permit = func(e *cajun.Effect) bool { return c.permit(call.Authorized.(gateway.Request), e) }
 	}
-	result, err := engine.PartsOf(c.node.Runtime()).Effects().Try(ctx, call.Proposal)
+	result, err := engine.PartsOf(extend.Engine(c.node)).Effects().Try(ctx, call.Proposal)
 	switch {
 	case err != nil:
 		return nil, err
@@ -136,12 +137,13 @@ func (c *toolCall) replayNote() string {
 		c.signature.repeatArgument, c.repeat+1)
 }
 
-func (c *toolCall) askUser(call gateway.DetouredCall, visible *cajun.Effect) {
+func (c *toolCall) askUser(call extend.DetouredCall, visible *cajun.Effect) {
 	text := "Approve these changes?"
 	if c.approved != "" {
 		text = "The changes are different now, or the approval is too old. Approve these?"
 	}
-	text += "\n\n" + effect.ActorName(call.Authorized.Kind, call.Key) + " " + call.Authorized.Method + " " + effect.Show(call.Request, c.kind.Types())
+	authorized := call.Authorized.(gateway.Request)
+	text += "\n\n" + effect.ActorName(authorized.Kind, call.Key) + " " + authorized.Method + " " + effect.Show(call.Request, c.kind.Types())
 	if c.repeat > 1 {
 		text += fmt.Sprintf("\nThe agent says that this is the same call on purpose, number %d.", c.repeat)
 	}

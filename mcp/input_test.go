@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -12,7 +13,7 @@ import (
 func TestInputIsBounded(t *testing.T) {
 	s := start(t)
 	h := gateway.NewHandler(s.Node(1), gateway.WithAuthorize(login), mcp.Serve())
-	memory := engine.InputOf(s.Node(1).Runtime())
+	memory := engine.InputOf(extend.Engine(s.Node(1)))
 	withAccount := func(value string) string { return strings.Replace(get, `"alice"`, value, 1) }
 	long := strings.Repeat("z", 100_000)
 	wide := withAccount("[" + strings.Repeat("0,", 10_000) + "0]")

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // Path is where the gateway serves the tools.
@@ -26,7 +27,7 @@ func Serve(options ...Option) gateway.Option {
 	for _, o := range options {
 		o(c)
 	}
-	e := gateway.Extension{Path: Path, Node: HostApprovals(),
+	e := extend.Extension{Path: Path, Node: HostApprovals(),
 		Headers: []string{versionHeader, sessionHeader, "Mcp-Method", "Mcp-Name", "Last-Event-Id", "WWW-Authenticate"}}
 	if c.login != nil {
 		e.Documents = make(map[string]http.Handler)
@@ -34,14 +35,14 @@ func Serve(options ...Option) gateway.Option {
 			e.Documents[path] = c.login.metadata
 		}
 	}
-	e.Start = func(n *cajun.Node, p gateway.Port) (gateway.ExtensionHandler, error) {
+	e.Start = func(n *cajun.Node, p extend.Port) (extend.ExtensionHandler, error) {
 		if !p.HasAuthorizer() && !c.isSingleUser {
 			return nil, errors.New("mcp: without a login, equal calls of two users would count as one: add gateway.WithAuthorize with a " +
 				"principal for each user, or write mcp.Serve(mcp.SingleUser())")
 		}
 		return newServer(&site{p, c, n}), errors.Join(c.errs...)
 	}
-	return gateway.Extend(e)
+	return extend.WithExtension(e)
 }
 
 // HostApprovals makes a node with a state store host the calls that wait for operators. Use it if Serve runs only on nodes that host no

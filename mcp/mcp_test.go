@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
@@ -75,7 +76,7 @@ func start(t *testing.T, options ...mcp.Option) *site {
 		m, _ := n.Member(n.ID())
 		s.gateways = append(s.gateways, m.Gateway)
 	}
-	s.admin = approval.Admin{AdminServiceHandler: s.Node(0).Runtime().Admin(), Node: s.Node(0), Operator: func(context.Context) string { return "Olga" }}
+	s.admin = approval.Admin{AdminServiceHandler: extend.Engine(s.Node(0)).Admin(), Node: s.Node(0), Operator: func(context.Context) string { return "Olga" }}
 	return s
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // Option is an option of Serve.
@@ -48,7 +49,7 @@ func AskOperators() Option { return func(c *config) { c.asksOperators = true } }
 
 // site is what all tools of a gateway share.
 type site struct {
-	gateway.Port
+	extend.Port
 	*config
 	node *cajun.Node
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 
 	"github.com/cajun-go/cajun/internal/budget"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/input"
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -76,7 +77,7 @@ func (s *sessions) forget(id string) {
 // charge reports whether the node has memory for a session, which keeps the request that begins it.
 func (s *sessions) charge(e *exchange) bool {
 	bytes := input.RequestOf(e.Context()).Held()
-	memory := engine.InputOf(s.node.Runtime()).NewClient(nil)
+	memory := engine.InputOf(extend.Engine(s.node)).NewClient(nil)
 	e.memory.Store(memory)
 	charge := memory.NewCharge()
 	return bytes <= budget.Small && charge.Keep(bytes) == nil

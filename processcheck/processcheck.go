@@ -18,6 +18,7 @@ import (
 	"fmt"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -59,7 +60,7 @@ func Run(ctx context.Context, logs Logs, program ...cajun.Option) (Report, error
 
 // configOf returns what the options of a node declare. A refused option keeps Start from starting anything.
 func configOf(ctx context.Context, program []cajun.Option) (config engine.Config) {
-	_, _ = cajun.Start(ctx, cajun.Options(program...), cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	_, _ = cajun.Start(ctx, cajun.Options(program...), extend.WithConfig(func(c *engine.Config) error {
 		config = *c
 		return errors.New("the node is not started")
 	}))

@@ -15,6 +15,7 @@ import (
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 const (
@@ -24,7 +25,7 @@ const (
 
 // Host returns the option that hosts approvals, if the node can.
 func Host() cajun.Option {
-	return cajun.HostIfPossible(approvalv1cajun.HostApproval(func(self *cajun.Self, r *approvalv1.Record) (*actor, error) {
+	return extend.HostIfPossible(approvalv1cajun.HostApproval(func(self *cajun.Self, r *approvalv1.Record) (*actor, error) {
 		return &actor{self, r}, nil
 	}))
 }

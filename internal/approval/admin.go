@@ -22,6 +22,7 @@ import (
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/input"
 	"github.com/cajun-go/cajun/internal/spec/column"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
@@ -39,7 +40,7 @@ type Admin struct {
 
 // ListMethods implements the API.
 func (a Admin) ListMethods(ctx context.Context, r *adminv1.ListMethodsRequest) (*adminv1.ListMethodsResponse, error) {
-	kind, err := a.Node.Runtime().Kind(ctx, r.GetKind())
+	kind, err := extend.Engine(a.Node).Kind(ctx, r.GetKind())
 	if err != nil {
 		return nil, err
 	}
@@ -103,7 +104,7 @@ func (a Admin) CallActor(ctx context.Context, r *adminv1.CallActorRequest) (*adm
 	c.Key, c.Approved, c.IsUnasked, c.Principal = r.GetKey(), r.GetEffectId(), r.GetAnyEffect(), rpc.OperatorPrincipal(a.Operator(ctx))
 	c.IsOperator = true
 	c.Headers = map[string]string{rpc.PrincipalHeader: c.Principal}
-	result, err := engine.PartsOf(a.Node.Runtime()).Effects().Try(ctx, c)
+	result, err := engine.PartsOf(extend.Engine(a.Node)).Effects().Try(ctx, c)
 	if err != nil {
 		return nil, tellKept(err)
 	}
@@ -159,7 +160,7 @@ func (a Admin) ListApprovals(ctx context.Context, r *adminv1.ListApprovalsReques
 // describe returns a question without the values that are hidden now.
 func describe(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record) *adminv1.Approval {
 	q := r.GetQuestion()
-	kinds := effect.Kinds(n.Runtime().Kind)
+	kinds := effect.Kinds(extend.Engine(n).Kind)
 	request := kinds.HideRequest(ctx, r.GetKind(), r.GetMethod(), q.GetRequest())
 	changes := kinds.HideEffect(ctx, r.GetKind(), q.GetEffect(), q.GetHiddenFieldsHash())
 	return &adminv1.Approval{Id: id, Status: statusName(r), Asked: r.GetAsked(), Kind: r.GetKind(), Method: r.GetMethod(), Key: q.GetKey(),
@@ -218,7 +219,7 @@ func approve(ctx context.Context, n *cajun.Node, pid approvalv1cajun.ApprovalPid
 		_, err := pid.Decide(ctx, decided)
 		return err
 	}
-	result, err := engine.PartsOf(n.Runtime()).Effects().Try(ctx, c)
+	result, err := engine.PartsOf(extend.Engine(n)).Effects().Try(ctx, c)
 	if err != nil || result.IsStored {
 		return decided, tellKept(err)
 	}
@@ -241,7 +242,7 @@ func (a Admin) DeleteActor(ctx context.Context, r *adminv1.DeleteActorRequest) (
 		return reply, err
 	}
 	deleted := r.GetKind()
-	if k, err := a.Node.Runtime().Kind(ctx, deleted); err == nil {
+	if k, err := extend.Engine(a.Node).Kind(ctx, deleted); err == nil {
 		deleted = string(k.Descriptor().FullName()) // as in effects
 	}
 	if err := erase(ctx, a.Node, func(kind, key string) bool { return kind == deleted && key == r.GetKey() }); err != nil {
@@ -263,7 +264,7 @@ func (h Homes) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*a
 		return reply, err
 	}
 	err = erase(ctx, h.Node, func(kind, key string) bool {
-		info, _ := engine.PartsOf(h.Node.Runtime()).Shards().Kind(kind)
+		info, _ := engine.PartsOf(extend.Engine(h.Node)).Shards().Kind(kind)
 		return info.Home == r.GetOption() && state.HomeOf(key) == r.GetName()
 	})
 	if err != nil {

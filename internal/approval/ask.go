@@ -16,6 +16,7 @@ import (
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
@@ -61,11 +62,11 @@ func idOf(n *cajun.Node, c effect.Proposal, day time.Time) (string, error) {
 		return "", err
 	}
 	var stores state.Limits
-	for m := range engine.PartsOf(n.Runtime()).Members().All() { // this node may have no state store
+	for m := range engine.PartsOf(extend.Engine(n)).Members().All() { // this node may have no state store
 		stores.Partitions = max(stores.Partitions, int(m.Databases))
 	}
 	databaseOf := func(kind, key string) int {
-		if info, ok := engine.PartsOf(n.Runtime()).Shards().Kind(kind); ok {
+		if info, ok := engine.PartsOf(extend.Engine(n)).Shards().Kind(kind); ok {
 			return stores.Partition(state.Shard{Number: info.ShardOf(key)})
 		}
 		return 0
@@ -141,7 +142,7 @@ func setEffect(ctx context.Context, n *cajun.Node, r *approvalv1.Record, e *caju
 	q := r.GetQuestion()
 	q.Effect = e
 	q.Subjects = subjects(actors)
-	q.HiddenFieldsHash, _ = effect.Kinds(n.Runtime().Kind).HashOfHidden(ctx, r.GetKind(), e) // without it, readers hide more
+	q.HiddenFieldsHash, _ = effect.Kinds(extend.Engine(n).Kind).HashOfHidden(ctx, r.GetKind(), e) // without it, readers hide more
 }
 
 func subjects(actors []state.Actor) (all []*approvalv1.Subject) {
@@ -153,7 +154,7 @@ func subjects(actors []state.Actor) (all []*approvalv1.Subject) {
 
 // seal encrypts what is needed to make a call later.
 func seal(ctx context.Context, n *cajun.Node, id string, c effect.Proposal) ([]byte, error) {
-	aead, err := engine.PartsOf(n.Runtime()).Effects().Cipher(ctx)
+	aead, err := engine.PartsOf(extend.Engine(n)).Effects().Cipher(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -173,7 +174,7 @@ func unseal(ctx context.Context, n *cajun.Node, id string, r *approvalv1.Record)
 	if err != nil {
 		return c, err
 	}
-	aead, err := engine.PartsOf(n.Runtime()).Effects().Cipher(ctx)
+	aead, err := engine.PartsOf(extend.Engine(n)).Effects().Cipher(ctx)
 	if err != nil {
 		return c, err
 	}
@@ -197,7 +198,7 @@ func newCall(ctx context.Context, n *cajun.Node, kind, method string) (c effect.
 	if strings.HasPrefix(kind, "cajun.") {
 		return c, connect.Errorf(connect.CodePermissionDenied, "%s belongs to Cajun, and has no methods for operators", kind)
 	}
-	c.Kind, err = n.Runtime().Kind(ctx, kind)
+	c.Kind, err = extend.Engine(n).Kind(ctx, kind)
 	if err != nil {
 		return c, err
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
@@ -79,7 +80,7 @@ func (s *site) call(node int, line string) effect.Proposal {
 	s.Helper()
 	words := strings.SplitN(line, " ", 3)
 	name, key, _ := strings.Cut(words[0], "/")
-	kind, err := s.Node(node).Runtime().Kind(s.Context(), "lab.v1."+name)
+	kind, err := extend.Engine(s.Node(node)).Kind(s.Context(), "lab.v1."+name)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -94,7 +95,7 @@ func (s *site) call(node int, line string) effect.Proposal {
 func (s *site) try(node int, line, approved string) (effect.TryResult, error) {
 	c := s.call(node, line)
 	c.Approved = approved
-	return engine.PartsOf(s.Node(node).Runtime()).Effects().Try(s.Context(), c)
+	return engine.PartsOf(extend.Engine(s.Node(node))).Effects().Try(s.Context(), c)
 }
 
 // preview returns the effect of a call, and checks that nothing is stored.
@@ -265,7 +266,7 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 		other := s.call(0, pay)
 		other.Principal = "bob"
 		other.Approved = id
-		if result, err := engine.PartsOf(s.Node(0).Runtime()).Effects().Try(s.Context(), other); result.IsStored || err != nil {
+		if result, err := engine.PartsOf(extend.Engine(s.Node(0))).Effects().Try(s.Context(), other); result.IsStored || err != nil {
 			s.Errorf("another principal has used the ID: %v", err)
 		}
 		for i := 0; i < len(id); i += 7 {

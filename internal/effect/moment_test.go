@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
@@ -20,12 +21,12 @@ import (
 // TestPreviewWithoutStoreShowsOneMoment lets an actor give up its lock between the two reads of a preview.
 func TestPreviewWithoutStoreShowsOneMoment(t *testing.T) {
 	inLab(t, nil, func(s *site) {
-		client := s.Add(cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		client := s.Add(extend.WithConfig(func(c *engine.Config) error {
 			c.State = nil
 			c.ClientOnly = true
 			return nil
 		}))
-		if engine.PartsOf(s.Node(client).Runtime()).Effects().Calls.State != nil {
+		if engine.PartsOf(extend.Engine(s.Node(client))).Effects().Calls.State != nil {
 			s.Fatal("the node has a state store")
 		}
 		dryrun.Put(s, s.Node(0), "bob", 1)

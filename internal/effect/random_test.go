@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
@@ -97,7 +98,7 @@ func TestRandomPreviews(t *testing.T) {
 func (h *history) ask(s *site, r *rand.Rand, id string) {
 	c := s.call(3, fmt.Sprintf(`Account/%d Run {"name":"step","text":"%s %d 0"}`, r.IntN(accounts), id, r.IntN(1e6)))
 	for range 1 + 3*r.IntN(2) {
-		result, err := engine.PartsOf(s.Node(r.IntN(4)).Runtime()).Effects().Try(s.Context(), c)
+		result, err := engine.PartsOf(extend.Engine(s.Node(r.IntN(4)))).Effects().Try(s.Context(), c)
 		time.Sleep(time.Duration(r.IntN(60)) * time.Millisecond)
 		h.mu.Lock()
 		h.stored[id] = h.stored[id] || result.IsStored

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
@@ -59,7 +60,7 @@ func inRooms(t *testing.T, test func(*rooms)) {
 
 func (s *rooms) try(r *clubv1.RunRequest, approved string) effect.TryResult {
 	s.Helper()
-	kind, err := s.other.Runtime().Kind(s.Context(), clubv1cajun.RoomKind)
+	kind, err := extend.Engine(s.other).Kind(s.Context(), clubv1cajun.RoomKind)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -72,7 +73,7 @@ func (s *rooms) try(r *clubv1.RunRequest, approved string) effect.TryResult {
 	if err := proto.Unmarshal(encoded, c.Request); err != nil {
 		s.Fatal(err)
 	}
-	result, err := engine.PartsOf(s.other.Runtime()).Effects().Try(s.Context(), c)
+	result, err := engine.PartsOf(extend.Engine(s.other)).Effects().Try(s.Context(), c)
 	if err != nil {
 		s.Fatal(err)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
@@ -83,7 +84,7 @@ func (w *tableWorld) visible(r state.Range) state.Range {
 func (w *tableWorld) read(r *adminv1.ReadTableRequest) *adminv1.ReadTableResponse {
 	w.t.Helper()
 	r.Kind = cmp.Or(r.GetKind(), probev1cajun.AuctionKind)
-	reply, err := w.node.Runtime().Admin().ReadTable(w.t.Context(), r)
+	reply, err := extend.Engine(w.node).Admin().ReadTable(w.t.Context(), r)
 	if err != nil {
 		w.t.Fatalf("%v: %v", r, err)
 	}

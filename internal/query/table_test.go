@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 )
@@ -22,7 +23,7 @@ func TestTable(t *testing.T) {
 	put(t, c.Node(0), "a", &probev1.AuctionState{Seller: "O'Neil", Price: 200, Phase: probev1.Phase_PHASE_SOLD, Rating: new(4.5), Ends: ends})
 	put(t, c.Node(0), "b", &probev1.AuctionState{Seller: "Meier", Price: -30, Item: &probev1.Item{Code: []byte("x")}})
 	put(t, c.Node(0), "=c", &probev1.AuctionState{Seller: " @SUM(1);-2\n+3", Price: 1000, Rating: new(1.0)})
-	admin := c.Node(c.Add(cajun.WithState(nil))).Runtime().Admin() // without a store and without generated types
+	admin := extend.Engine(c.Node(c.Add(cajun.WithState(nil)))).Admin() // without a store and without generated types
 	read := func(r *adminv1.ReadTableRequest) string {
 		r.Kind = probev1cajun.AuctionKind
 		reply, err := admin.ReadTable(t.Context(), r)

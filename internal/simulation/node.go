@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/seam"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
@@ -74,7 +75,7 @@ func (r *Run) Start(nodes int, program []cajun.Option) *cajun.Node {
 	var mode []cajun.Option
 	switch fault {
 	case undo:
-		mode = append(mode, cajun.WithHandlerReplay())
+		mode = append(mode, extend.WithHandlerReplay())
 	case rerun:
 		mode = append(mode, cajun.WithProcessReplay(true))
 	}
@@ -149,7 +150,7 @@ func (r *Run) launch(isClient bool) *node {
 	for attempt := 1; ; attempt++ {
 		n, program := r.newNode(isClient)
 		logger := slog.New(&warnings{origin: &n.origin})
-		last := cajun.WithRuntimeConfig(func(c *engine.Config) error { n.configure(c, logger); return nil })
+		last := extend.WithConfig(func(c *engine.Config) error { n.configure(c, logger); return nil })
 		if isClient {
 			last = cajun.Options(last, cajun.WithOutbound(r.interceptUsers))
 		}
@@ -203,7 +204,7 @@ func (r *Run) newNode(isClient bool) (*node, cajun.Option) {
 	if r.next != nil && r.version%2 == 1 {
 		return n, r.next
 	}
-	return n, cajun.Options(r.first, cajun.WithRuntimeConfig(dropNewerVersions))
+	return n, cajun.Options(r.first, extend.WithConfig(dropNewerVersions))
 }
 
 // dropNewerVersions turns a program with WithProcessVersion into the earlier one, which lacks the versions that it does not start.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
@@ -61,7 +62,7 @@ func watchDraft(t *testing.T, from *cajun.Node, key string) (*dispatch.Reader, e
 func TestWatchesOfANodeAreBounded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		host, _, _ := startDrafts(t)
-		readers, _ := dispatch.Of(host.Runtime()).WatchCounts()
+		readers, _ := dispatch.Of(extend.Engine(host)).WatchCounts()
 		readers.Store(watchBound - 1)
 		for range 2 { // neither the end of a watch nor a refusal keeps a place
 			last, err := watchDraft(t, host, "a")
@@ -85,7 +86,7 @@ func TestFeedsAboveTheBoundOfQuestionsPoll(t *testing.T) {
 			synctest.Wait()
 			return reads.Load() - before
 		}
-		_, questions := dispatch.Of(host.Runtime()).WatchCounts()
+		_, questions := dispatch.Of(extend.Engine(host)).WatchCounts()
 		const others = watchBound - 2 // a question counts for a moment after its answer, when the next one may already come
 		questions.Store(others)
 		r, err := watchDraft(t, client, "a")

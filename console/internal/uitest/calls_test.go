@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
@@ -43,7 +44,7 @@ func testCalls(t *testing.T, b *browser) {
 	}
 	mux := http.NewServeMux()
 	api := connect.NewServer()
-	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node,
+	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node,
 		Operator: func(context.Context) string { return "operator" }})
 	connecthttp.Mount(mux, api)
 	mux.Handle("/", ui.Handler())
@@ -64,10 +65,10 @@ func testCalls(t *testing.T, b *browser) {
 	p.press("Commit these changes")
 	p.sees("Call committed.")
 
-	kind, _ := node.Runtime().Kind(t.Context(), "lab.v1.Account")
+	kind, _ := extend.Engine(node).Kind(t.Context(), "lab.v1.Account")
 	m, _ := kind.Method("Run")
 	c := effect.Proposal{Kind: kind, Method: m, Key: "alice", Request: &labv1.Script{Name: "order", Text: "<b>lamp</b>"}, Principal: "alice", Name: "tool"}
-	preview, err := engine.PartsOf(node.Runtime()).Effects().Try(t.Context(), c)
+	preview, err := engine.PartsOf(extend.Engine(node)).Effects().Try(t.Context(), c)
 	if _, asking := approval.Ask(t.Context(), node, c, preview); cmp.Or(err, asking) != nil {
 		t.Fatal(err, asking)
 	}

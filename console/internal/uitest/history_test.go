@@ -20,6 +20,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
@@ -44,8 +45,8 @@ func testHistory(t *testing.T, b *browser) {
 		Owner: "<b>" + strings.Repeat("long ", 100) + "end", Tags: strings.Fields("a b c d e f g h last")}})
 	mux := http.NewServeMux()
 	api := connect.NewServer()
-	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node})
-	adminv1connect.RegisterCollectionServiceHandler(api, node.Runtime().Collections())
+	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node})
+	adminv1connect.RegisterCollectionServiceHandler(api, extend.Engine(node).Collections())
 	connecthttp.Mount(mux, api)
 	mux.Handle("/", ui.Handler())
 	site := httptest.NewServer(mux)
@@ -75,7 +76,7 @@ func testHistory(t *testing.T, b *browser) {
 	p.press("Next")
 	shows("cents 0 → 1")
 	p.press("Previous")
-	if _, err := node.Runtime().Admin().DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: auditv1cajun.AccountKind, Key: "busy"}); err != nil {
+	if _, err := extend.Engine(node).Admin().DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: auditv1cajun.AccountKind, Key: "busy"}); err != nil {
 		t.Fatal(err)
 	}
 	shows("The actor and its earlier entries were deleted.")

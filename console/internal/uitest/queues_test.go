@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/console/internal/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
@@ -53,8 +54,8 @@ func testQueues(t *testing.T, b *browser) {
 	send(queuesv1cajun.NewWorkerPid(node, "initech").RatedProcess, 40)
 	mux := http.NewServeMux()
 	api := connect.NewServer()
-	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node})
-	adminv1connect.RegisterQueueServiceHandler(api, node.Runtime().Queues())
+	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node})
+	adminv1connect.RegisterQueueServiceHandler(api, extend.Engine(node).Queues())
 	connecthttp.Mount(mux, api)
 	mux.Handle("/", ui.Handler())
 	site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

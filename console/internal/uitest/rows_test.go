@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/console/internal/ui"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 )
@@ -59,8 +60,8 @@ func testRows(t *testing.T, b *browser) {
 	talk(t, c, node)
 	mux := http.NewServeMux()
 	api := connect.NewServer()
-	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node})
-	adminv1connect.RegisterCollectionServiceHandler(api, node.Runtime().Collections())
+	adminv1connect.RegisterAdminServiceHandler(api, approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node})
+	adminv1connect.RegisterCollectionServiceHandler(api, extend.Engine(node).Collections())
 	connecthttp.Mount(mux, api)
 	mux.Handle("/", ui.Handler())
 	site := httptest.NewServer(mux)

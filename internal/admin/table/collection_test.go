@@ -21,6 +21,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/admin/table"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -50,7 +51,7 @@ func inClub(t *testing.T, test func(*site)) {
 		for range 2 {
 			s.hosts = append(s.hosts, c.Node(c.Add(s.Host(), cajun.WithState(s.store))))
 		}
-		other := c.Node(c.Add()).Runtime()
+		other := extend.Engine(c.Node(c.Add()))
 		s.node, s.admin, s.rows = c.Node(0), other.Admin(), other.Collections()
 		test(s)
 	})

@@ -23,6 +23,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/extend"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
@@ -214,7 +215,7 @@ func TestUniqueInHomeForExistingActors(t *testing.T) {
 	c.Add(u.host())
 	var failed string
 	pgtest.Until(t, "the pass has seen all shards", func() bool {
-		all, err := engine.PartsOf(c.Client().Runtime()).Indexes().Status(t.Context())
+		all, err := engine.PartsOf(extend.Engine(c.Client())).Indexes().Status(t.Context())
 		if err != nil || len(all) != 1 {
 			return false
 		}

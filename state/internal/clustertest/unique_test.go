@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
@@ -302,7 +303,7 @@ func TestUniqueForExistingActors(t *testing.T) {
 	c.Kill(0)
 	c.Add(u.host())
 	failed := func() (errs []string, complete bool) {
-		all, err := engine.PartsOf(c.Client().Runtime()).Indexes().Status(t.Context())
+		all, err := engine.PartsOf(extend.Engine(c.Client())).Indexes().Status(t.Context())
 		if err != nil || len(all) != 1 {
 			return nil, false
 		}

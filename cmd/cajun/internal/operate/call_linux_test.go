@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -32,7 +33,7 @@ func typing(t *testing.T, answers ...string) {
 func startLab(t *testing.T, scripts map[string]dryrun.Script) *framework.Node {
 	node := cajuntest.Start(t, 1, (&dryrun.Lab{Scripts: scripts}).Host(), approval.Host()).Node(0)
 	dryrun.Put(t, node, "alice", 500)
-	start(t, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "Olga" }})
+	start(t, approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node, Operator: func(context.Context) string { return "Olga" }})
 	return node
 }
 
@@ -88,11 +89,11 @@ func TestCall(t *testing.T) {
 
 func TestApprovals(t *testing.T) {
 	node := startLab(t, nil)
-	kind, _ := node.Runtime().Kind(t.Context(), "lab.v1.Account")
+	kind, _ := extend.Engine(node).Kind(t.Context(), "lab.v1.Account")
 	ask := func(cents int64) string {
 		m, _ := kind.Method("Pay")
 		c := effect.Proposal{Kind: kind, Method: m, Key: "alice", Request: &labv1.PayRequest{To: "bob", Cents: cents}, Principal: "ann", Name: "tool"}
-		preview, first := engine.PartsOf(node.Runtime()).Effects().Try(t.Context(), c)
+		preview, first := engine.PartsOf(extend.Engine(node)).Effects().Try(t.Context(), c)
 		id, second := approval.Ask(t.Context(), node, c, preview)
 		if err := errors.Join(first, second); err != nil {
 			t.Fatal(err)
@@ -123,7 +124,7 @@ func TestApprovals(t *testing.T) {
 func TestCallWithoutStore(t *testing.T) {
 	l := new(dryrun.Lab)
 	node := cajuntest.Start(t, 1, framework.WithState(nil), l.HostPrinter()).Node(0)
-	start(t, approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "Olga" }})
+	start(t, approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node, Operator: func(context.Context) string { return "Olga" }})
 	typing(t, "y")
 	for i, flag := range []string{" --preview", "", " --yes"} {
 		if code, stdout, stderr := cajun(t, "call Printer/p Print {}"+flag); code != 0 || l.Printed.Load() != int64(i) {

@@ -16,6 +16,7 @@ import (
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
@@ -44,7 +45,7 @@ func awaitLines(t *testing.T, line string, patterns ...string) {
 
 func startNodes(t *testing.T, n int, scripts map[string]dryrun.Script) *framework.Node {
 	node := cajuntest.Start(t, n, (&dryrun.Lab{Scripts: scripts}).Host(), framework.WithLogger(slog.New(slog.DiscardHandler))).Node(0)
-	start(t, node.Runtime().Admin())
+	start(t, extend.Engine(node).Admin())
 	return node
 }
 

@@ -12,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
@@ -40,7 +41,7 @@ func startImports(t *testing.T) (queueCluster, *homeadmin.Program, string) {
 // step makes a step of a restore that is killed afterwards.
 func (c queueCluster) step(kind, key string, action statev1.ImportStep_Action) {
 	c.t.Helper()
-	reply, err := bulkapi.New(engine.InspectorOf(c.Node(0).Runtime())).Import(c.t.Context(), &adminv1.ImportRequest{
+	reply, err := bulkapi.New(engine.InspectorOf(extend.Engine(c.Node(0)))).Import(c.t.Context(), &adminv1.ImportRequest{
 		Actors: []*adminv1.ActorSteps{{Kind: kind, Key: key, Steps: []*statev1.ImportStep{{Action: action, Run: 7}}}}})
 	if err != nil || reply.GetActors()[0].GetFailure() != nil {
 		c.t.Fatal(reply, err)

@@ -8,6 +8,7 @@ import (
 
 	library "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
@@ -16,7 +17,7 @@ import (
 func TestHistory(t *testing.T) {
 	program := new(auditlog.Program)
 	node := cajuntest.Start(t, 1, program.Host()...).Node(0)
-	start(t, withCollections{node.Runtime().Admin(), node.Runtime().Collections()})
+	start(t, withCollections{extend.Engine(node).Admin(), extend.Engine(node).Collections()})
 	for _, call := range []struct {
 		principal string
 		request   *auditv1.Request

@@ -13,6 +13,7 @@ import (
 	framework "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
@@ -63,7 +64,7 @@ func (load shopLoad) busyActors(t *testing.T) (during, after *adminv1.ListActors
 		}
 		other := c.Node(1 - shopNode)
 		list := func() *adminv1.ListActorsResponse {
-			reply, err := other.Runtime().Admin().ListActors(t.Context(), &adminv1.ListActorsRequest{Busy: true})
+			reply, err := extend.Engine(other).Admin().ListActors(t.Context(), &adminv1.ListActorsRequest{Busy: true})
 			if err != nil {
 				t.Error(err)
 			}

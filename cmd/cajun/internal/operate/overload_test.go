@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -29,7 +30,7 @@ func flooded(t *testing.T, timeout time.Duration) (api *replies, metrics string)
 		c := cajuntest.Start(t, 0, framework.WithState(dryrun.SlowStore(memstate.New())), framework.WithLogger(slog.New(slog.DiscardHandler)))
 		node := c.Node(c.Add(new(dryrun.Lab).Host()))
 		other := c.Node(c.Add())
-		admin := approval.Admin{AdminServiceHandler: other.Runtime().Admin(), Node: other, Operator: func(context.Context) string { return "ada" }}
+		admin := approval.Admin{AdminServiceHandler: extend.Engine(other).Admin(), Node: other, Operator: func(context.Context) string { return "ada" }}
 		defer dryrun.Flood(node, timeout)()
 		time.Sleep(4 * time.Second)
 		must := func(_ any, err error) {

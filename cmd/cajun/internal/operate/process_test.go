@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/console"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
@@ -155,7 +156,7 @@ func TestProcessesOfAKind(t *testing.T) {
 	c.want(0, "processes show Account/ended-1", "Status: ended", `mail step \S+ \S+ done`)
 	c.want(1, "processes show Account/ended-1 5", "has no workflow 5")
 
-	api := c.Node(1).Runtime().Processes()
+	api := extend.Engine(c.Node(1)).Processes()
 	seen := make(map[string]bool)
 	request := &adminv1.ListProcessesRequest{Kind: "audit.v1.Account", PageSize: 1}
 	for status := range adminv1.Process_Status_name {

@@ -18,6 +18,7 @@ import (
 	actors "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
@@ -144,7 +145,7 @@ func TestPauseAndClearQueue(t *testing.T) {
 	c.want(0, "waiting", "Nothing is stuck")
 
 	// The node refuses a mistyped key, too, because the page and other programs have no such check.
-	_, err := c.Node(0).Runtime().Queues().ChangeQueue(t.Context(), &adminv1.ChangeQueueRequest{Kind: queuesv1cajun.WorkerKind, Key: "typo",
+	_, err := extend.Engine(c.Node(0)).Queues().ChangeQueue(t.Context(), &adminv1.ChangeQueueRequest{Kind: queuesv1cajun.WorkerKind, Key: "typo",
 		Method: "Strict", Change: adminv1.QueueChange_QUEUE_CHANGE_PAUSE})
 	if err == nil || !strings.Contains(err.Error(), "never stored anything") {
 		t.Errorf("the pause of an unknown actor: %v", err)

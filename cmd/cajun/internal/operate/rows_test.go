@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 )
@@ -45,7 +46,7 @@ func TestRows(t *testing.T) {
 			r.Reports.Append(ctx, &clubv1.Message{Text: "secret"}),
 			r.Written.Put(ctx, &clubv1.Written{Author: "a,b", AtNumber: 1}, &clubv1.Written{Author: "a,b", AtNumber: 2}))
 	})
-	start(t, withCollections{node.Runtime().Admin(), node.Runtime().Collections()})
+	start(t, withCollections{extend.Engine(node).Admin(), extend.Engine(node).Collections()})
 	for line, want := range map[string]string{
 		"show Room/go": `(?s)State:\n  \{\}\n.*Collection messages, by number:\n  NUMBER +SENT +AUTHOR +TEXT .* m5 .*` +
 			`There are more rows: cajun show club.v1.Room/go messages\n.*invitations, by team, mail:\n  no rows\n.*reports, by number:\n  hidden`,
@@ -86,7 +87,7 @@ func TestRows(t *testing.T) {
 		}
 	}
 
-	start(t, withCollections{node.Runtime().Admin(), breaking{node.Runtime().Collections()}})
+	start(t, withCollections{extend.Engine(node).Admin(), breaking{extend.Engine(node).Collections()}})
 	if code, stdout, stderr := cajun(t, "show Room/go messages -o csv"); code == 0 || !strings.Contains(stdout, "m1000,") ||
 		!strings.Contains(stderr, "incomplete, and has 1000 rows") {
 		t.Errorf("a broken export has the exit code %d\n%s", code, stderr)

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
@@ -43,7 +44,7 @@ func TestFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer n.Close()
-	if r, err := n.Runtime().Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil || !r.GetWasPaused() {
+	if r, err := extend.Engine(n).Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil || !r.GetWasPaused() {
 		t.Errorf("the cluster was not paused: %v", err)
 	}
 }

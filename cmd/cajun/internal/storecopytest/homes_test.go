@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/storecopy"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/before/v1/beforev1cajun"
@@ -131,7 +132,7 @@ func (b *billing) fill() map[string]uint64 {
 	b.Program.Run(b, b.before("/deleted"), func(ctx context.Context, i *homeadmin.Invoice) error { return i.Self.Delete(ctx) })
 	pgtest.Until(b, "all messages are handled, and all processes wait", func() bool {
 		for _, key := range invoiceKeys() {
-			a, err := b.node.Runtime().Admin().GetActor(b.Context(), &adminv1.GetActorRequest{Kind: beforev1cajun.InvoiceKind, Key: key})
+			a, err := extend.Engine(b.node).Admin().GetActor(b.Context(), &adminv1.GetActorRequest{Kind: beforev1cajun.InvoiceKind, Key: key})
 			b.check(err)
 			if len(a.GetSent())+len(a.GetReceived()) > 0 || a.GetProcesses()[0].GetStatus() != adminv1.Process_STATUS_WAITING {
 				return false
@@ -231,7 +232,7 @@ func TestAdoptedWorkRuns(t *testing.T) {
 			t.Errorf("the target has the records %v, error %v", records.Entries, err)
 		}
 		b.start(target, b.Host())
-		_, err = b.node.Runtime().Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest))
+		_, err = extend.Engine(b.node).Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest))
 		b.check(err)
 		time.Sleep(2 * time.Minute)
 		if n, err := tenantsv1cajun.InvoicesByCents(b.node).Is(3).Count(t.Context()); n != 1 {

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
@@ -102,7 +103,7 @@ func (b *billing) checkTablesBesideBacklog(url string) {
 		return sql.Number("select count(*) from pg_views where schemaname = 'actors' and viewname = 'worker'") == 1 &&
 			sql.Number("select count(*) from actors.worker where numbers::text like '%7%'") == 1
 	})
-	admin := b.node.Runtime().Admin()
+	admin := extend.Engine(b.node).Admin()
 	table, err := admin.ReadTable(ctx, &adminv1.ReadTableRequest{Kind: queuesv1cajun.WorkerKind, Csv: true})
 	b.check(err)
 	if table.GetTotal() != 1 || !strings.Contains(table.GetCsv(), "7") {

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
@@ -150,7 +151,7 @@ func TestStoredTasks(t *testing.T) {
 		b.Advance(time.Minute)
 		operator := cajun.WithPrincipal(b.Context(), "operator:bob")
 		for _, change := range []adminv1.TimerChange{adminv1.TimerChange_TIMER_CHANGE_PAUSE, adminv1.TimerChange_TIMER_CHANGE_RESUME} {
-			b.must(errorOf(b.Node(0).Runtime().Admin().ChangeTimer(operator, &adminv1.ChangeTimerRequest{Kind: account, Key: "b", Name: "later", Change: change})))
+			b.must(errorOf(extend.Engine(b.Node(0)).Admin().ChangeTimer(operator, &adminv1.ChangeTimerRequest{Kind: account, Key: "b", Name: "later", Change: change})))
 		}
 		b.Advance(time.Hour)
 		b.want(account, "a")
@@ -168,7 +169,7 @@ func TestDeadLetter(t *testing.T) {
 		failure.Store(new(error))
 		for letter, err := range b.client.DeadLetters(b.Context(), account) {
 			b.must(err)
-			b.must(errorOf(b.client.Runtime().Admin().ResendDeadLetters(cajun.WithPrincipal(b.Context(), "operator:bob"),
+			b.must(errorOf(extend.Engine(b.client).Admin().ResendDeadLetters(cajun.WithPrincipal(b.Context(), "operator:bob"),
 				&adminv1.ResendDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Kind: account}})))
 			b.Advance(time.Minute)
 			b.want(account, "a", fmt.Sprintf("1 operator:bob (resend dead letter %d)", letter.ID), "2 ann Tell; cents: 0 → 1")
@@ -191,7 +192,7 @@ func TestActivation(t *testing.T) {
 			a.Owner = "hook"
 			return auditv1cajun.NewAccountPid(a.Self, "told").Tell(ctx, new(auditv1.Request))
 		}
-		b.must(errorOf(b.Node(0).Runtime().Admin().RefreshActors(b.Context(), &adminv1.RefreshActorsRequest{Kind: account})))
+		b.must(errorOf(extend.Engine(b.Node(0)).Admin().RefreshActors(b.Context(), &adminv1.RefreshActorsRequest{Kind: account})))
 		b.change("called", &auditv1.Request{Set: &auditv1.AccountState{Limit: 200}})
 		_, _ = b.account("failed").Change(b.ann, b.Do(func(context.Context, *auditlog.Actor) error { return errors.New("no") }))
 		b.change("hook", new(auditv1.Request))

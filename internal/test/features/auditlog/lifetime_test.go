@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
@@ -28,7 +29,7 @@ func (b *bank) changeCard(key string, r *auditv1.Request) {
 // delete deletes an actor for an operator, and reports whether there was one.
 func (b *bank) delete(kind, key, operator string) bool {
 	b.Helper()
-	reply, err := b.Node(0).Runtime().Admin().DeleteActor(cajun.WithPrincipal(b.Context(), "operator:"+operator), &adminv1.DeleteActorRequest{Kind: kind, Key: key})
+	reply, err := extend.Engine(b.Node(0)).Admin().DeleteActor(cajun.WithPrincipal(b.Context(), "operator:"+operator), &adminv1.DeleteActorRequest{Kind: kind, Key: key})
 	b.must(err)
 	return reply.GetFound()
 }
@@ -159,7 +160,7 @@ func TestUpkeepCreatesNoActor(t *testing.T) {
 		"refresh": func(b *bank) {
 			keyed(b)
 			b.must(errorOf(b.account("a").Get(b.ann, new(emptypb.Empty))))
-			b.must(errorOf(b.Node(0).Runtime().Admin().RefreshActors(b.Context(), &adminv1.RefreshActorsRequest{Kind: account})))
+			b.must(errorOf(extend.Engine(b.Node(0)).Admin().RefreshActors(b.Context(), &adminv1.RefreshActorsRequest{Kind: account})))
 		},
 		"request": func(b *bank) {
 			b.must(errorOf(b.account("a").Get(b.ann, new(emptypb.Empty))))

@@ -9,6 +9,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
@@ -17,7 +18,7 @@ import (
 // pages returns the numbers of the entries and their changed fields, page by page. It asks a node that hosts nothing.
 func (b *bank) pages(r *adminv1.ReadHistoryRequest) (text string) {
 	for r.Kind = account; ; {
-		page, err := b.client.Runtime().Collections().ReadHistory(b.Context(), r)
+		page, err := extend.Engine(b.client).Collections().ReadHistory(b.Context(), r)
 		b.must(err)
 		for _, e := range page.GetEntries() {
 			text += fmt.Sprint(" ", e.GetNumber())
@@ -67,7 +68,7 @@ func TestReadHistory(t *testing.T) {
 			{Kind: account, Key: "a", PageToken: "x"}: connect.CodeInvalidArgument,
 			{Kind: account, Key: "a", Field: "cent"}:  connect.CodeInvalidArgument,
 		} {
-			if err := errorOf(b.client.Runtime().Collections().ReadHistory(b.Context(), r)); connect.CodeOf(err) != want {
+			if err := errorOf(extend.Engine(b.client).Collections().ReadHistory(b.Context(), r)); connect.CodeOf(err) != want {
 				b.Errorf("%v: %v", r, err)
 			}
 		}

@@ -15,6 +15,7 @@ import (
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
@@ -29,7 +30,7 @@ func (w *world) change(f auditlog.Function) {
 
 // history returns one line for each entry of the account, as operators see it.
 func (w *world) history() (lines []string) {
-	page := must(w.Node(0).Runtime().Collections().ReadHistory(w.ctx, &adminv1.ReadHistoryRequest{Kind: accounts, Key: "7", PageSize: 1000}))
+	page := must(extend.Engine(w.Node(0)).Collections().ReadHistory(w.ctx, &adminv1.ReadHistoryRequest{Kind: accounts, Key: "7", PageSize: 1000}))
 	for _, e := range slices.Backward(page.GetEntries()) {
 		line := e.GetMethod() + " " + e.GetPrincipal()
 		for _, c := range e.GetChanges() {
@@ -133,7 +134,7 @@ func TestErasureOfALongHistory(t *testing.T) {
 		}
 		var all string
 		for request := (&adminv1.ReadHistoryRequest{Kind: accounts, Key: "7"}); ; {
-			page := must(w.Node(0).Runtime().Collections().ReadHistory(w.ctx, request))
+			page := must(extend.Engine(w.Node(0)).Collections().ReadHistory(w.ctx, request))
 			all, request.PageToken = all+page.String(), page.GetNextPageToken()
 			if request.GetPageToken() == "" {
 				break

@@ -14,6 +14,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
@@ -48,7 +49,9 @@ func inWorld(t *testing.T, test func(w *world), opts ...cajun.Option) {
 	})
 }
 
-func serviceOf(n *cajun.Node) *bulkapi.Service { return bulkapi.New(engine.InspectorOf(n.Runtime())) }
+func serviceOf(n *cajun.Node) *bulkapi.Service {
+	return bulkapi.New(engine.InspectorOf(extend.Engine(n)))
+}
 
 func must[T any](v T, err error) T {
 	if err != nil {

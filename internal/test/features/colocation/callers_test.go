@@ -19,6 +19,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
@@ -103,7 +104,7 @@ func TestApprovalsWithSeveralDatabases(t *testing.T) {
 			cajun.WithState(spread.New(memstate.New(), memstate.New(), memstate.New())))
 		ctx := neutral.Context(t)
 		node := c.Node(0)
-		kind, err := node.Runtime().Kind(ctx, officev1cajun.DeskKind)
+		kind, err := extend.Engine(node).Kind(ctx, officev1cajun.DeskKind)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -111,7 +112,7 @@ func TestApprovalsWithSeveralDatabases(t *testing.T) {
 		for i := range 12 {
 			call := effect.Proposal{Kind: kind, Key: fmt.Sprintf("t%d/1", i), Name: "tool", Request: one()}
 			call.Method, _ = kind.Method("Add")
-			preview, previewing := engine.PartsOf(node.Runtime()).Effects().Try(ctx, call)
+			preview, previewing := engine.PartsOf(extend.Engine(node)).Effects().Try(ctx, call)
 			id, asking := approval.Ask(ctx, node, call, preview)
 			_, deciding := operators.DecideApproval(ctx, &adminv1.DecideApprovalRequest{Id: id, EffectId: preview.ForOperators})
 			answer, finding := approval.Find(ctx, c.Client(), call)

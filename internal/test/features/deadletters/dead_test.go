@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -209,7 +210,7 @@ func TestManyDeadLetters(t *testing.T) {
 						p.killOwner()
 					}
 				}
-				r, err := p.Client().Runtime().Admin().ResendDeadLetters(t.Context(), new(adminv1.ResendDeadLettersRequest))
+				r, err := extend.Engine(p.Client()).Admin().ResendDeadLetters(t.Context(), new(adminv1.ResendDeadLettersRequest))
 				p.must(err)
 				if listed != n || int(r.GetResent()) != n-n/100 {
 					t.Errorf("%d dead letters were listed and %d resent, want %d and %d", listed, r.GetResent(), n, n-n/100)
@@ -228,7 +229,7 @@ func TestOperatorsWithManyDeadLetters(t *testing.T) {
 		const n = 1100
 		p := startPost(t, "a")
 		p.must(p.fail(n))
-		admin := p.Client().Runtime().Admin()
+		admin := extend.Engine(p.Client()).Admin()
 		shown, err := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: offices.Name, Key: "a"})
 		p.must(err)
 		if shown.GetDeadLetterCount() != n || len(shown.GetDeadLetters()) != 1024 {
@@ -306,7 +307,7 @@ func TestDeadLetterOfAnActorOutsideOfMemory(t *testing.T) {
 		_, err := send.Call(t.Context(), p.pid("a"), new(number))
 		p.must(err)
 		for range 2 * perSend {
-			_, err := p.Client().Runtime().Admin().PassivateActor(t.Context(), &adminv1.PassivateActorRequest{Kind: offices.Name, Key: "a"})
+			_, err := extend.Engine(p.Client()).Admin().PassivateActor(t.Context(), &adminv1.PassivateActorRequest{Kind: offices.Name, Key: "a"})
 			p.must(err)
 			<-time.After(700 * time.Millisecond)
 		}

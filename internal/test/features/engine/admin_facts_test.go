@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 )
@@ -17,7 +18,7 @@ import (
 func TestAdminTellsWhatItFound(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		changed := w.counterOn(0, owner, "changed")
 		timer := w.counterOn(0, owner, "timer")
 		read := w.counterOn(0, owner, "read")
@@ -55,7 +56,7 @@ func TestAdminTellsWhatItFound(t *testing.T) {
 func TestAdminNamesFailingMessages(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		accepted := w.counterOn(0, 1+owner, "accepted")
 		sender := w.counterOn(0, 0, "sender")
 		receiver := w.counterOn(0, 2, "receiver")

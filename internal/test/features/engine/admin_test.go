@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -20,7 +21,7 @@ import (
 func TestAdminShowsTheCluster(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		var pids []probev1cajun.CounterPid
 		for i := range 6 {
 			pids = append(pids, w.counterOn(0, i%3, strconv.Itoa(i)))
@@ -70,7 +71,7 @@ func TestAdminListsActors(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics) // the times of calls are recorded with the metrics
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		for i := range 50 {
 			if _, err := probev1cajun.NewCounterPid(w.Node(0), "page-"+strconv.Itoa(i)).Get(ctx, new(probev1.GetRequest)); err != nil {
 				t.Fatal(err)
@@ -134,7 +135,7 @@ func TestAdminListsActors(t *testing.T) {
 func TestAdminListsStoredActors(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(owner).Runtime().Admin()
+		admin := extend.Engine(w.Node(owner)).Admin()
 		touch := func(i int, amount int64) {
 			if _, err := probev1cajun.NewCounterPid(w.Node(0), "page-"+strconv.Itoa(i)).Add(ctx, &probev1.AddRequest{Amount: amount}); err != nil {
 				t.Fatal(err)
@@ -191,7 +192,7 @@ func TestAdminListsStoredActors(t *testing.T) {
 func TestAdminShowsAnActor(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		pid := w.counterOn(0, owner, "shown")
 		ask := &adminv1.GetActorRequest{Kind: probev1cajun.CounterKind, Key: key(pid)}
 		if _, err := pid.Add(ctx, &probev1.AddRequest{Amount: 42}); err != nil {
@@ -239,7 +240,7 @@ func TestAdminRemembersCalls(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics) // the times of calls are recorded with the metrics
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		pid := w.counterOn(0, owner, "called")
 		w.on("refuse", func(context.Context, *cajun.Self) error { return connect.NewError(connect.CodeNotFound, "no money") })
 		w.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(2 * time.Second); return nil })
@@ -287,7 +288,7 @@ func TestAdminRemembersCalls(t *testing.T) {
 func TestAdminChangesDeadLetters(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		pids := []probev1cajun.CounterPid{w.counterOn(0, owner, "a"), w.counterOn(0, 2, "b")}
 		refuse := true
 		w.on("poison", func(context.Context, *cajun.Self) error {
@@ -348,7 +349,7 @@ func TestAdminChangesDeadLetters(t *testing.T) {
 func TestAdminDrainsANode(t *testing.T) {
 	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
 		ctx := testContext(t)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		node := w.Node(1 + owner)
 		pid := w.counterOn(0, 1+owner, "moved")
 		if _, err := pid.Add(ctx, &probev1.AddRequest{Amount: 5}); err != nil {

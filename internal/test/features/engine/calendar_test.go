@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -182,7 +183,7 @@ func TestTimerWithoutItsZone(t *testing.T) {
 		w.Kill(1)
 		w.Advance(27 * time.Hour) // longer than the retries of a call
 		w.sumOf(t, a, 0)
-		failing, err := w.Node(0).Runtime().Admin().ListFailingMessages(testContext(t), new(adminv1.ListFailingMessagesRequest))
+		failing, err := extend.Engine(w.Node(0)).Admin().ListFailingMessages(testContext(t), new(adminv1.ListFailingMessagesRequest))
 		if err != nil || len(failing.GetMessages()) != 1 || !strings.Contains(failing.GetMessages()[0].GetError(), "Europe/Nilreb") {
 			t.Errorf("the failing messages are %v, %v", failing, err)
 		}
@@ -291,7 +292,7 @@ func TestChangedTimers(t *testing.T) {
 		}
 		change := func(name string, change adminv1.TimerChange) bool {
 			t.Helper()
-			reply, err := w.Node(0).Runtime().Admin().ChangeTimer(testContext(t), &adminv1.ChangeTimerRequest{
+			reply, err := extend.Engine(w.Node(0)).Admin().ChangeTimer(testContext(t), &adminv1.ChangeTimerRequest{
 				Kind: probev1cajun.CounterKind, Key: key(a), Name: name, Change: change})
 			if err != nil {
 				t.Fatal(err)
@@ -304,14 +305,14 @@ func TestChangedTimers(t *testing.T) {
 		set(nightly) // by the next start of the program
 		w.Advance(3 * day)
 		w.sumOf(t, a, 0)
-		shown, err := w.Node(0).Runtime().Admin().ListTimers(testContext(t), &adminv1.ListTimersRequest{})
+		shown, err := extend.Engine(w.Node(0)).Admin().ListTimers(testContext(t), &adminv1.ListTimersRequest{})
 		if err != nil || len(shown.GetTimers()) != 1 || !shown.GetTimers()[0].GetPaused() ||
 			shown.GetTimers()[0].GetCalendar() != "30 2 * * * Europe/Berlin" {
 			t.Errorf("the list has %v, %v, want one paused timer", shown, err)
 		}
 		paused := func() (names string) {
 			t.Helper()
-			reply, err := w.Node(0).Runtime().Admin().ListTimers(testContext(t), &adminv1.ListTimersRequest{Paused: true})
+			reply, err := extend.Engine(w.Node(0)).Admin().ListTimers(testContext(t), &adminv1.ListTimersRequest{Paused: true})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -379,7 +380,7 @@ func TestRunTimerBeforeACall(t *testing.T) {
 		}
 		ran := make(chan error)
 		go func() {
-			_, err := w.Node(0).Runtime().Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{
+			_, err := extend.Engine(w.Node(0)).Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{
 				Kind: probev1cajun.CounterKind, Key: key(a), Name: "nightly", Change: adminv1.TimerChange_TIMER_CHANGE_RUN})
 			ran <- err
 		}()

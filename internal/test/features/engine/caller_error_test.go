@@ -10,6 +10,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -63,21 +64,21 @@ var contextual = map[string]func(ctx context.Context, n *cajun.Node, pid probev1
 		return n.Discard(ctx, cajun.DeadLetter{Kind: probev1cajun.CounterKind, Key: key(pid), ID: 1})
 	},
 	"dynamic": func(ctx context.Context, n *cajun.Node, pid probev1cajun.CounterPid) error {
-		kind, err := n.Runtime().Kind(context.WithoutCancel(ctx), probev1cajun.CounterKind)
+		kind, err := extend.Engine(n).Kind(context.WithoutCancel(ctx), probev1cajun.CounterKind)
 		if err != nil {
 			return err
 		}
 		m, _ := kind.Method("Get")
-		_, err = m.Call(ctx, n.Runtime(), key(pid), m.NewRequest(false))
+		_, err = m.Call(ctx, extend.Engine(n), key(pid), m.NewRequest(false))
 		return err
 	},
 	"dynamic stream": func(ctx context.Context, n *cajun.Node, pid probev1cajun.CounterPid) error {
-		kind, err := n.Runtime().Kind(context.WithoutCancel(ctx), probev1cajun.CounterKind)
+		kind, err := extend.Engine(n).Kind(context.WithoutCancel(ctx), probev1cajun.CounterKind)
 		if err != nil {
 			return err
 		}
 		m, _ := kind.Method("Watch")
-		events, err := m.Open(ctx, n.Runtime(), key(pid), m.NewRequest(false))
+		events, err := m.Open(ctx, extend.Engine(n), key(pid), m.NewRequest(false))
 		if err != nil {
 			return err
 		}

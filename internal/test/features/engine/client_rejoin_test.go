@@ -16,6 +16,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	clustermember "github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
@@ -43,7 +44,7 @@ func withClient(t *testing.T, test func(t *testing.T, w *clientWorld)) {
 		t.Cleanup(func() { store.Close() })
 		w := &clientWorld{world: newWorld(t, 0, cajun.WithMetadata(store)), store: store}
 		w.Add()
-		w.machine = w.Add(cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		w.machine = w.Add(extend.WithConfig(func(c *engine.Config) error {
 			c.Hosts = nil
 			c.ClientOnly = true
 			return nil
@@ -75,7 +76,7 @@ func (w *clientWorld) outlastLease() {
 // revoke ends the session of the client at once.
 func (w *clientWorld) revoke() {
 	w.t.Helper()
-	self := engine.PartsOf(w.client.Runtime()).Members().Find(w.client.ID())
+	self := engine.PartsOf(extend.Engine(w.client)).Members().Find(w.client.ID())
 	w.must(w.store.Revoke(w.t.Context(), self.Lease))
 }
 
@@ -124,7 +125,7 @@ func TestClientJoinsAgain(t *testing.T) {
 			sessions = append(sessions, w.client.ID())
 		}
 
-		status, err := w.client.Runtime().Admin().GetCluster(testContext(t), &adminv1.GetClusterRequest{})
+		status, err := extend.Engine(w.client).Admin().GetCluster(testContext(t), &adminv1.GetClusterRequest{})
 		w.must(err)
 		for _, m := range status.GetMembers() {
 			if m.GetLoad() == nil {
@@ -173,7 +174,7 @@ func TestClientInterceptorCannotRepeatAcrossSessions(t *testing.T) {
 				return next(ctx, call, req)
 			}
 		}
-		w.machine = w.Add(cajun.WithOutbound(twice), cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		w.machine = w.Add(cajun.WithOutbound(twice), extend.WithConfig(func(c *engine.Config) error {
 			c.Hosts = nil
 			c.ClientOnly = true
 			return nil

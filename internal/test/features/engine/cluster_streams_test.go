@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -219,8 +220,8 @@ func (s *streams) run(rnd *rand.Rand, disturb, calm func()) {
 	during(time.Minute)
 	for i := range s.nodes {
 		n := s.node(i)
-		reading, feeding := dispatch.Of(n.Runtime()).Peers.Streams()
-		if feeds := engine.PartsOf(n.Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+		reading, feeding := dispatch.Of(extend.Engine(n)).Peers.Streams()
+		if feeds := engine.PartsOf(extend.Engine(n)).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 			s.t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 		}
 	}

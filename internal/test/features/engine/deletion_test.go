@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -483,7 +484,7 @@ func TestDeleteByOperator(t *testing.T) {
 		})
 		receive(t, "the first call", gate.entered)
 		deleted := async(func() (*adminv1.DeleteActorResponse, error) {
-			return w.Node(0).Runtime().Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: probev1cajun.CounterKind, Key: key(a)})
+			return extend.Engine(w.Node(0)).Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: probev1cajun.CounterKind, Key: key(a)})
 		})
 		during(100 * time.Millisecond)
 		last := async(func() (*probev1.AddReply, error) { return a.AddOnce(ctx, &probev1.AddRequest{Amount: 2}) })

@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
@@ -142,7 +143,7 @@ func (s *storage) store() {
 	defer node.Close()
 	s.must(r.call(ctx, node, "State", "Data", nil))
 	s.must(r.call(cajun.WithIdempotencyKey(ctx, "k"), node, "Reply", "DoReply", nil))
-	s.must(dispatch.QueueNamed(node.Runtime(), r.kind.Name, "Queue", "DoQueue").Change(ctx, link.TaskPauseQueue, 0))
+	s.must(dispatch.QueueNamed(extend.Engine(node), r.kind.Name, "Queue", "DoQueue").Change(ctx, link.TaskPauseQueue, 0))
 	for _, sort := range workSorts {
 		send := func(ctx context.Context) error {
 			_, err := r.call(ctx, node, sort, "Do"+sort, s.filler(sort))
@@ -213,13 +214,13 @@ func (s *storage) check() (waiting int) {
 		s.mu.Lock()
 		s.got["Reply"] = append(s.got["Reply"], s.draft.read("Reply", reply))
 		s.mu.Unlock()
-		s.must(dispatch.QueueNamed(node.Runtime(), r.kind.Name, "Queue", "DoQueue").Change(ctx, link.TaskResumeQueue, 0))
+		s.must(dispatch.QueueNamed(extend.Engine(node), r.kind.Name, "Queue", "DoQueue").Change(ctx, link.TaskResumeQueue, 0))
 		for letter, err := range node.DeadLetters(ctx, r.kind.Name) {
 			s.must(nil, errors.Join(err, node.Resend(ctx, letter)))
 		}
 	}
 	time.Sleep(3 * processSleep)
-	list, err := node.Runtime().Admin().ListFailingMessages(ctx, new(adminv1.ListFailingMessagesRequest))
+	list, err := extend.Engine(node).Admin().ListFailingMessages(ctx, new(adminv1.ListFailingMessagesRequest))
 	s.must(nil, err)
 	s.mu.Lock()
 	defer s.mu.Unlock()

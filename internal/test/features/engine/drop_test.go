@@ -23,6 +23,7 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/metadata"
@@ -37,7 +38,7 @@ const everything = `rows: "a.$Rows" history: true unique: "n"`
 // dropKind plans a drop and makes it. It returns the plan.
 func dropKind(ctx context.Context, n *cajun.Node, kind string, undeclared bool) (plan []string, err error) {
 	server := connect.NewServer()
-	adminv1connect.RegisterDropServiceHandler(server, n.Runtime().Drops())
+	adminv1connect.RegisterDropServiceHandler(server, extend.Engine(n).Drops())
 	client := adminv1connect.NewDropServiceClient(connect.NewClient(connectinprocess.New(server)))
 	planned, err := client.PlanDrop(ctx, &adminv1.PlanDropRequest{Kind: kind, Undeclared: undeclared})
 	if err != nil {
@@ -139,7 +140,7 @@ func TestMessagesForDroppedKindBecomeDeadLetters(t *testing.T) {
 			node = s.mustStart(sender.host)
 			s.send(sender, node, "s", "Add", 1)
 			began := time.Now()
-			if _, err := node.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "a.Shop", Key: "k"}); time.Since(began) > time.Second ||
+			if _, err := extend.Engine(node).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "a.Shop", Key: "k"}); time.Since(began) > time.Second ||
 				!strings.Contains(fmt.Sprint(err), "no live node") {
 				t.Errorf("an operator who asks for an actor gets %v after %v", err, time.Since(began))
 			}
@@ -151,13 +152,13 @@ func TestMessagesForDroppedKindBecomeDeadLetters(t *testing.T) {
 				node = s.mustStart(sender.host)
 			}
 			time.Sleep(time.Minute)
-			failures := dispatch.Of(node.Runtime()).Broadcast(t.Context(), &linkv1.BroadcastRequest{Message: &statev1.Message{Kind: "a.Shop"}, Keys: []string{"k"}})
+			failures := dispatch.Of(extend.Engine(node)).Broadcast(t.Context(), &linkv1.BroadcastRequest{Message: &statev1.Message{Kind: "a.Shop"}, Keys: []string{"k"}})
 			if len(failures) != 1 || !failures[0].GetIsFinal() {
 				t.Errorf("a page of SendAll has the failures %v", failures)
 			}
 			s.mustStart(shop.host, s.asUnrelated(shop.host))
 			time.Sleep(time.Minute)
-			actor, err := node.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "b.Shop", Key: "s"})
+			actor, err := extend.Engine(node).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "b.Shop", Key: "s"})
 			s.wantWork("k")
 			if err != nil || len(actor.GetDeadLetters()) != 1 || !strings.Contains(actor.String(), "does not have the kind a.Shop any more") {
 				t.Errorf("after a restart: %t, the sender is %v, %v", restarts, actor, err)

@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/schema"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
@@ -47,7 +48,7 @@ func (w *world) doors(t *testing.T, f func(t *testing.T, from *cajun.Node)) {
 
 func dynamic(t *testing.T, from *cajun.Node, kind, method string) *schema.Method {
 	t.Helper()
-	k, err := from.Runtime().Kind(testContext(t), kind)
+	k, err := extend.Engine(from).Kind(testContext(t), kind)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,7 +93,7 @@ func TestCallByDescriptor(t *testing.T) {
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		for _, binary := range []bool{true, false} {
 			m := dynamic(t, from, probev1cajun.EchoKind, "Echo")
-			reply, err := m.Call(testContext(t), from.Runtime(), "a", request(t, m, binary, &probev1.EchoRequest{Text: "hello", Payload: []byte{1}}))
+			reply, err := m.Call(testContext(t), extend.Engine(from), "a", request(t, m, binary, &probev1.EchoRequest{Text: "hello", Payload: []byte{1}}))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -101,10 +102,10 @@ func TestCallByDescriptor(t *testing.T) {
 			}
 		}
 		m := dynamic(t, from, probev1cajun.CounterKind, "NoteSure")
-		if !m.OneWay() || m.Level(from.Runtime()) != guarantee.AtLeastOnce {
-			t.Errorf("NoteSure has one-way %v and level %v, want true and AT_LEAST_ONCE", m.OneWay(), m.Level(from.Runtime()))
+		if !m.OneWay() || m.Level(extend.Engine(from)) != guarantee.AtLeastOnce {
+			t.Errorf("NoteSure has one-way %v and level %v, want true and AT_LEAST_ONCE", m.OneWay(), m.Level(extend.Engine(from)))
 		}
-		reply, err := m.Call(testContext(t), from.Runtime(), "noted"+from.Name(), request(t, m, true, &probev1.AddRequest{Amount: 2}))
+		reply, err := m.Call(testContext(t), extend.Engine(from), "noted"+from.Name(), request(t, m, true, &probev1.AddRequest{Amount: 2}))
 		if _, empty := reply.Message.(*emptypb.Empty); err != nil || !empty {
 			t.Errorf("the one-way call returned %v, %v, want an empty message", reply.Message, err)
 		}
@@ -125,7 +126,7 @@ func TestForeignBinaryRequestsAreNotDecoded(t *testing.T) {
 	if err := protojson.Unmarshal([]byte(`{"text":"json"}`), req); err != nil {
 		t.Fatal(err)
 	}
-	reply, err := m.Call(testContext(t), w.Client().Runtime(), "a", req)
+	reply, err := m.Call(testContext(t), extend.Engine(w.Client()), "a", req)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -157,7 +158,7 @@ func TestKeyFieldByDescriptor(t *testing.T) {
 					t.Errorf("%s: Key returned %q for a request without a key", method, key)
 				}
 				for _, fits := range []proto.Message{c.same, c.none} {
-					reply, err := m.Call(testContext(t), from.Runtime(), c.key, request(t, m, binary, fits))
+					reply, err := m.Call(testContext(t), extend.Engine(from), c.key, request(t, m, binary, fits))
 					if err != nil {
 						t.Fatalf("%s: %v", method, err)
 					}
@@ -165,12 +166,12 @@ func TestKeyFieldByDescriptor(t *testing.T) {
 						t.Errorf("%s: the handler got a request without a key", method)
 					}
 				}
-				_, err := m.Call(testContext(t), from.Runtime(), c.key, request(t, m, binary, c.other))
+				_, err := m.Call(testContext(t), extend.Engine(from), c.key, request(t, m, binary, c.other))
 				wantOutcome(t, err, guarantee.NotExecuted, "names", "Pid")
 			}
 		}
 		m := dynamic(t, from, probev1cajun.EchoKind, "EchoNumber")
-		_, err := m.Call(testContext(t), from.Runtime(), "07", m.NewRequest(true))
+		_, err := m.Call(testContext(t), extend.Engine(from), "07", m.NewRequest(true))
 		wantOutcome(t, err, guarantee.NotExecuted, "write it as 7")
 	})
 }
@@ -180,11 +181,11 @@ func TestKeyFieldByDescriptor(t *testing.T) {
 func TestDescriptorsMatchGeneratedCode(t *testing.T) {
 	w := newWorld(t, 1)
 	for _, kind := range []string{probev1cajun.CounterKind, probev1cajun.EchoKind} {
-		here, err := w.Node(0).Runtime().Kind(testContext(t), kind)
+		here, err := extend.Engine(w.Node(0)).Kind(testContext(t), kind)
 		if err != nil {
 			t.Fatal(err)
 		}
-		there, err := w.Client().Runtime().Kind(testContext(t), kind)
+		there, err := extend.Engine(w.Client()).Kind(testContext(t), kind)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -208,33 +209,33 @@ func TestDescriptorsMatchGeneratedCode(t *testing.T) {
 func TestKindsAreKnownWhileHosted(t *testing.T) {
 	w := newWorld(t, 1)
 	client := w.Client()
-	first, err := client.Runtime().Kind(testContext(t), probev1cajun.EchoKind)
+	first, err := extend.Engine(client).Kind(testContext(t), probev1cajun.EchoKind)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, _ := client.Runtime().Kind(testContext(t), probev1cajun.EchoKind); again != first {
+	if again, _ := extend.Engine(client).Kind(testContext(t), probev1cajun.EchoKind); again != first {
 		t.Error("the kind was read again although nothing has changed")
 	}
 	members := len(client.Cluster().Members)
 	w.Add()
 	eventually(t, "the new node is known", func() bool { return len(client.Cluster().Members) > members })
 	for range 100 { // the client returns the cached kind until the look-up has ended
-		if same, err := client.Runtime().Kind(testContext(t), probev1cajun.EchoKind); same != first {
+		if same, err := extend.Engine(client).Kind(testContext(t), probev1cajun.EchoKind); same != first {
 			t.Fatalf("the kind has changed with a node that has the same schema: %v", err)
 		}
 		time.Sleep(time.Millisecond)
 	}
-	_, err = client.Runtime().Kind(testContext(t), "no.such.Kind")
+	_, err = extend.Engine(client).Kind(testContext(t), "no.such.Kind")
 	if connect.CodeOf(err) != connect.CodeNotFound {
 		t.Errorf("an unknown kind returned the wrong error: %v", err)
 	}
 	w.Node(0).Close()
 	w.Node(1).Close()
 	eventually(t, "the kind has no host", func() bool {
-		_, err := client.Runtime().Kind(testContext(t), probev1cajun.EchoKind)
+		_, err := extend.Engine(client).Kind(testContext(t), probev1cajun.EchoKind)
 		return connect.CodeOf(err) == connect.CodeUnavailable
 	})
-	if names := client.Runtime().KindNames(); len(names) != 0 {
+	if names := extend.Engine(client).KindNames(); len(names) != 0 {
 		t.Errorf("KindNames returned kinds without hosts: %v", names)
 	}
 }
@@ -246,7 +247,7 @@ func TestStoredRepliesAreMarkedAsReplayed(t *testing.T) {
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		m := dynamic(t, from, probev1cajun.CounterKind, "AddOnce")
 		call := func(amount int64, script string) (schema.Reply, error) {
-			return m.Call(cajun.WithIdempotencyKey(testContext(t), "once"), from.Runtime(), "r"+from.Name(), request(t, m, true, &probev1.AddRequest{Amount: amount, Script: script}))
+			return m.Call(cajun.WithIdempotencyKey(testContext(t), "once"), extend.Engine(from), "r"+from.Name(), request(t, m, true, &probev1.AddRequest{Amount: amount, Script: script}))
 		}
 		first, err := call(3, "")
 		if err != nil || first.Replayed {
@@ -265,7 +266,7 @@ func TestStoredRepliesAreMarkedAsReplayed(t *testing.T) {
 	w.on("refuse", func(context.Context, *cajun.Self) error { return errRehearsed })
 	m := dynamic(t, w.Client(), probev1cajun.CounterKind, "AddOnce")
 	for attempt := range 2 {
-		reply, err := m.Call(cajun.WithIdempotencyKey(testContext(t), "no"), w.Client().Runtime(), "no", request(t, m, true, &probev1.AddRequest{Script: "refuse"}))
+		reply, err := m.Call(cajun.WithIdempotencyKey(testContext(t), "no"), extend.Engine(w.Client()), "no", request(t, m, true, &probev1.AddRequest{Script: "refuse"}))
 		wantOutcome(t, err, guarantee.Answered)
 		if reply.Replayed != (attempt > 0) {
 			t.Errorf("attempt %d: Replayed is %v, want true from the second attempt on", attempt, reply.Replayed)
@@ -281,7 +282,7 @@ func TestConcurrentRepeatIsReplayed(t *testing.T) {
 	m := dynamic(t, w.Client(), probev1cajun.CounterKind, "AddOnce")
 	replies := make(chan schema.Reply, 2)
 	call := func() {
-		reply, err := m.Call(cajun.WithIdempotencyKey(testContext(t), "k"), w.Client().Runtime(), "a", request(t, m, true, &probev1.AddRequest{Amount: 1, Script: "wait"}))
+		reply, err := m.Call(cajun.WithIdempotencyKey(testContext(t), "k"), extend.Engine(w.Client()), "a", request(t, m, true, &probev1.AddRequest{Amount: 1, Script: "wait"}))
 		if err != nil {
 			t.Error(err)
 		}
@@ -314,7 +315,7 @@ func TestInterceptorsGetDecodedMessages(t *testing.T) {
 	}))
 	c.Add(newStage().options())
 	m := dynamic(t, c.Node(i), probev1cajun.EchoKind, "Echo")
-	if _, err := m.Call(testContext(t), c.Node(i).Runtime(), "a", m.NewRequest(true)); err != nil {
+	if _, err := m.Call(testContext(t), extend.Engine(c.Node(i)), "a", m.NewRequest(true)); err != nil {
 		t.Fatal(err)
 	}
 	if got := <-saw; got != "probe.v1.EchoRequest" {
@@ -361,7 +362,7 @@ func TestKindsStayKnownWhileStoreFails(t *testing.T) {
 	first := start(store, older.host())
 	eyes := &schemaless{Store: store}
 	client := start(eyes, cajun.WithClientOnly())
-	known, err := client.Runtime().Kind(testContext(t), name)
+	known, err := extend.Engine(client).Kind(testContext(t), name)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -373,13 +374,13 @@ func TestKindsStayKnownWhileStoreFails(t *testing.T) {
 		return len(live) == 2 && live[0].Session != first.ID() && live[1].Session != first.ID()
 	})
 	for range 3 {
-		if kind, err := client.Runtime().Kind(testContext(t), name); kind != known {
+		if kind, err := extend.Engine(client).Kind(testContext(t), name); kind != known {
 			t.Fatalf("the client no longer knows the kind: %v", err)
 		}
 	}
 	eyes.on.Store(false)
 	eventually(t, "the second node's schema is read", func() bool {
-		kind, err := client.Runtime().Kind(testContext(t), name)
+		kind, err := extend.Engine(client).Kind(testContext(t), name)
 		return err == nil && kind != known
 	})
 }
@@ -408,7 +409,7 @@ func TestHangingStoreDelaysFirstCallOnce(t *testing.T) {
 		client := start(eyes, cajun.WithClientOnly())
 		defer client.Close()
 		began := time.Now()
-		if _, err := client.Runtime().Kind(t.Context(), probev1cajun.EchoKind); connect.CodeOf(err) != connect.CodeUnavailable {
+		if _, err := extend.Engine(client).Kind(t.Context(), probev1cajun.EchoKind); connect.CodeOf(err) != connect.CodeUnavailable {
 			t.Errorf("the look-up returned %v, want code Unavailable", err)
 		}
 		if took := time.Since(began); took > 6*time.Second {
@@ -416,7 +417,7 @@ func TestHangingStoreDelaysFirstCallOnce(t *testing.T) {
 		}
 		eyes.hangs.Store(false)
 		time.Sleep(2 * time.Second)
-		if _, err := client.Runtime().Kind(t.Context(), probev1cajun.EchoKind); err != nil {
+		if _, err := extend.Engine(client).Kind(t.Context(), probev1cajun.EchoKind); err != nil {
 			t.Error(err)
 		}
 	})
@@ -451,7 +452,7 @@ func TestOlderNodesHideNoMethods(t *testing.T) {
 	c := neutral.Start(t, 0)
 	client := c.Node(c.Add(cajun.WithClientOnly()))
 	knows := func() bool {
-		kind, err := client.Runtime().Kind(testContext(t), "generation.v1.Grown")
+		kind, err := extend.Engine(client).Kind(testContext(t), "generation.v1.Grown")
 		if err != nil {
 			t.Fatal(err)
 		}

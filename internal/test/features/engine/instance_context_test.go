@@ -17,6 +17,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -71,7 +72,7 @@ func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives
 		l.selvesMu.Unlock()
 		return &livingCounter{&counter{stage: s, self: self, state: state}, failsUndo}, l.construct(self)
 	})
-	gauge := cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = l; return nil })
+	gauge := extend.WithConfig(func(c *engine.Config) error { c.Gauge = l; return nil })
 	cluster := neutral.Start(t, nodes, host, gauge, cajun.WithState(l.store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	l.world = &world{Cluster: cluster, stage: s, t: t}
 	l.pid = probev1cajun.NewCounterPid(cluster.Client(), "a")
@@ -345,7 +346,7 @@ func TestCausesOfStreams(t *testing.T) {
 			_ = s.Node(s.owner).Drain(s.t.Context())
 		}},
 		{"lost shard", false, connect.CodeUnavailable, "cajun: the actor is moving to another node", func(s scene) {
-			actors := engine.PartsOf(s.Node(s.owner).Runtime()).Actors()
+			actors := engine.PartsOf(extend.Engine(s.Node(s.owner))).Actors()
 			s.on("drop", func(_ context.Context, self *cajun.Self) error {
 				kind, _ := actors.Table.Kind(self.Kind())
 				actors.Drop(state.Shard{Kind: kind.Identity, Number: kind.ShardOf(self.Key())}, self.Epoch())

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -40,7 +41,7 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 		if w.keysLeft() != 1 {
 			t.Errorf("%d keys are left, want the second one", w.keysLeft())
 		}
-		clock := engine.PartsOf(w.Node(0).Runtime()).Actors().Clock
+		clock := engine.PartsOf(extend.Engine(w.Node(0))).Actors().Clock
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(22*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
@@ -58,7 +59,7 @@ func TestYoungNodesPruneKeys(t *testing.T) {
 		w := &keyedWorld{deletions: deletions{newWorld(t, 1, cajun.WithState(store)), store}}
 		w.a = w.counterOn(0, 0, "a")
 		w.add("first", 1)
-		clock := engine.PartsOf(w.Node(0).Runtime()).Actors().Clock
+		clock := engine.PartsOf(extend.Engine(w.Node(0))).Actors().Clock
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(27*time.Hour)); err != nil {
 			t.Fatal(err)
 		}

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -413,7 +414,7 @@ func benchmarkKeys(b *testing.B, store state.Store, n int) {
 	copyKey(b, store, probev1cajun.NoteKind, "bench", n)
 	call("second")
 	id := findStored(b, store, probev1cajun.NoteKind, "bench")
-	actors := engine.PartsOf(node.Runtime()).Actors()
+	actors := engine.PartsOf(extend.Engine(node)).Actors()
 	b.Run("load", func(b *testing.B) {
 		b.ReportAllocs()
 		for b.Loop() {

@@ -15,6 +15,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -126,7 +127,7 @@ func (s *stage) refuses(key string) bool {
 // storedWith returns the number of stored counters with a label, and the sum of all versions.
 func (p *population) storedWith(label string) (actors int, versions uint64) {
 	p.t.Helper()
-	store := engine.PartsOf(p.Client().Runtime()).Indexes().State
+	store := engine.PartsOf(extend.Engine(p.Client())).Indexes().State
 	for n := range uint32(64) {
 		for after := ""; ; {
 			page, err := store.Scan(testContext(p.t), state.Shard{Kind: probev1cajun.CounterKind, Number: n}, after, 100)
@@ -156,7 +157,7 @@ func (p *population) storedWith(label string) (actors int, versions uint64) {
 // pass returns the latest pass over the counters.
 func (p *population) pass() *statev1.RefreshPass {
 	p.t.Helper()
-	all, err := engine.PartsOf(p.Client().Runtime()).Indexes().Status(testContext(p.t))
+	all, err := engine.PartsOf(extend.Engine(p.Client())).Indexes().Status(testContext(p.t))
 	if err != nil || len(all) != 1 {
 		p.t.Fatalf("the status of the kinds is %v (%v)", all, err)
 	}
@@ -165,7 +166,7 @@ func (p *population) pass() *statev1.RefreshPass {
 
 func (p *population) refresh() {
 	p.t.Helper()
-	if started, err := engine.PartsOf(p.Client().Runtime()).Indexes().Request(testContext(p.t), probev1cajun.CounterKind, false); err != nil || !started {
+	if started, err := engine.PartsOf(extend.Engine(p.Client())).Indexes().Request(testContext(p.t), probev1cajun.CounterKind, false); err != nil || !started {
 		p.t.Fatalf("the refresh did not start: %v", err)
 	}
 }
@@ -237,7 +238,7 @@ func TestRefreshNamesActorsThatFail(t *testing.T) {
 		if old, _ := p.storedWith("old"); old != 1 || p.pass().GetEndedMillis() > 0 {
 			t.Errorf("%d actors have the old value, want 1; the pass is %v", old, p.pass())
 		}
-		list, err := p.Client().Runtime().Admin().ListIndexes(ctx, new(adminv1.ListIndexesRequest))
+		list, err := extend.Engine(p.Client()).Admin().ListIndexes(ctx, new(adminv1.ListIndexesRequest))
 		if err != nil || len(list.GetKinds()) != 1 {
 			t.Fatalf("the operator sees %v (%v)", list, err)
 		}

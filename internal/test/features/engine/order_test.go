@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -169,12 +170,12 @@ func TestProgramOrderOfDynamicCalls(t *testing.T) {
 		pid := w.counterOn(0, owner, "target")
 		call := func(method string, req proto.Message) *probev1.AddReply {
 			t.Helper()
-			kind, err := w.Node(0).Runtime().Kind(ctx, probev1cajun.CounterKind)
+			kind, err := extend.Engine(w.Node(0)).Kind(ctx, probev1cajun.CounterKind)
 			if err != nil {
 				t.Fatal(err)
 			}
 			m, _ := kind.Method(method)
-			r, err := m.Call(ctx, w.Node(0).Runtime(), key(pid), req)
+			r, err := m.Call(ctx, extend.Engine(w.Node(0)), key(pid), req)
 			if err != nil {
 				t.Fatal(err)
 			}

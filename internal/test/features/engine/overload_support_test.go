@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -92,7 +93,7 @@ func narrowWorld(t *testing.T, nodes int, f func(t *testing.T, w *world, s *narr
 		s.load.Store(0)
 		during(5 * time.Second)
 		for i := range w.Size() {
-			if n := engine.PartsOf(w.Node(i).Runtime()).Actors().Admitted(); n != 0 {
+			if n := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Admitted(); n != 0 {
 				t.Errorf("node %d still counts %d pieces of work", i, n)
 			}
 		}

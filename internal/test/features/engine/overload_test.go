@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -188,7 +189,7 @@ func TestCallerRefusesForFullNode(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
 		client := w.Client()
-		node := engine.PartsOf(w.Node(0).Runtime()).Actors()
+		node := engine.PartsOf(extend.Engine(w.Node(0))).Actors()
 		s.commit.Store(int64(perActor))
 		var early, late uint64
 		refused := func() uint64 { return node.Lanes()[0].Refused["commits"] }

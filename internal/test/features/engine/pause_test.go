@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -65,7 +66,7 @@ func TestPause(t *testing.T) {
 			defer mu.Unlock()
 			return slices.Sorted(slices.Values(played))
 		}
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		isPaused := func() bool {
 			t.Helper()
 			c, err := admin.GetCluster(ctx, new(adminv1.GetClusterRequest))
@@ -127,7 +128,7 @@ func TestPauseIsForTheWholeCluster(t *testing.T) {
 		}
 		paused := func(n *cajun.Node) bool {
 			t.Helper()
-			c, err := n.Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+			c, err := extend.Engine(n).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 			if err != nil {
 				t.Fatal(err)
 			}

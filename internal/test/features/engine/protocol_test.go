@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -174,7 +175,7 @@ func TestOutdatedNodeIsExpelled(t *testing.T) {
 func TestListOfDeadLettersIsRefused(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		node := neutral.Start(t, 1, hostArchives()).Node(0)
-		_, err := dispatch.Change(t.Context(), node.Runtime(), probev1cajun.ShelfKind, "a", link.Task{Kind: link.TaskListDead})
+		_, err := dispatch.Change(t.Context(), extend.Engine(node), probev1cajun.ShelfKind, "a", link.Task{Kind: link.TaskListDead})
 		if connect.CodeOf(err) != connect.CodeUnimplemented {
 			t.Errorf("the request returns %v", err)
 		}

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/query"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
@@ -121,7 +122,7 @@ func (p *population) missing(node int, index string) (missing int, complete bool
 	stored := slices.Clone(p.stored)
 	p.mu.Unlock()
 	found := make(map[string]bool)
-	from := p.Node(node).Runtime()
+	from := extend.Engine(p.Node(node))
 	kind := &rpc.Kind{Name: probev1cajun.CounterKind}
 	q := query.ByKey(from, kind)
 	if index != journal.Directory {
@@ -177,7 +178,7 @@ func TestNewKindIsComplete(t *testing.T) {
 
 // isComplete reports whether an index of the counters is complete.
 func isComplete(t *testing.T, node *cajun.Node, index string) bool {
-	complete, _, _, err := engine.PartsOf(node.Runtime()).Indexes().While(testContext(t), probev1cajun.CounterKind, index,
+	complete, _, _, err := engine.PartsOf(extend.Engine(node)).Indexes().While(testContext(t), probev1cajun.CounterKind, index,
 		func(*state.Witness, func() bool) error { return nil })
 	return complete && err == nil
 }

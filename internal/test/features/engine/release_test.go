@@ -16,6 +16,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/runtime/actor"
@@ -86,7 +87,7 @@ func newRelease(t *testing.T, source string, handle handling) *release {
 	for i, m := range k.Methods {
 		h.Handlers = append(h.Handlers, r.addMethod(service.Methods().Get(i), m.IsProcess, handle))
 	}
-	r.host = cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	r.host = extend.WithConfig(func(c *engine.Config) error {
 		c.Hosts = append(c.Hosts, h)
 		return nil
 	})
@@ -128,7 +129,7 @@ func (r *release) call(ctx context.Context, from *cajun.Node, key, method string
 }
 
 func (r *release) pid(from *cajun.Node, key string) dispatch.Pid {
-	return dispatch.NewPid(from.Runtime(), r.kind, key)
+	return dispatch.NewPid(extend.Engine(from), r.kind, key)
 }
 
 // newRow returns an empty row of the first collection.

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/dispatch"
@@ -121,7 +122,7 @@ func (s *shops) wantWork(key string, want ...int64) {
 
 func (s *shops) changeQueue(from *cajun.Node, key, method string, change link.TaskKind) {
 	s.t.Helper()
-	s.check(dispatch.QueueNamed(from.Runtime(), "a.Shop", key, method).Change(s.t.Context(), change, 0))
+	s.check(dispatch.QueueNamed(extend.Engine(from), "a.Shop", key, method).Change(s.t.Context(), change, 0))
 }
 
 // TestRenameDuringUpdateAndBack lets two programs run side by side, in each order in which a team may get to an alias.
@@ -262,7 +263,7 @@ func TestLateAliasFindsWorkOfBothNames(t *testing.T) {
 		s.wantWork("both", 7, 7)
 		s.wantWork("queue", 1, 2, 3)
 		s.wantWork("line", 1, 2)
-		list, err := node.Runtime().Admin().ListDeadLetters(t.Context(), &adminv1.ListDeadLettersRequest{Method: "Doom2"})
+		list, err := extend.Engine(node).Admin().ListDeadLetters(t.Context(), &adminv1.ListDeadLettersRequest{Method: "Doom2"})
 		if len(list.GetDeadLetters()) != 2 {
 			t.Errorf("the dead letters of the method are %v, %v", list, err)
 		}
@@ -340,7 +341,7 @@ func TestOperatorsGetNamesOfRunningProgram(t *testing.T) {
 		s.send(old, node, "a", "Collect1", 1)
 		s.send(old, node, "a", "Doom1", 1)
 		node.Close()
-		n := s.mustStart(s.release(shopSource("b", `aliases: "a.Shop"`, "2", "1")).host).Runtime()
+		n := extend.Engine(s.mustStart(s.release(shopSource("b", `aliases: "a.Shop"`, "2", "1")).host))
 		time.Sleep(time.Second)
 		request := &adminv1.GetActorRequest{Kind: "a.Shop", Key: "a"}
 		admin := n.Admin()
@@ -361,7 +362,7 @@ func TestOperatorsGetNamesOfRunningProgram(t *testing.T) {
 
 // TestDoctorDescribesKindsLikeHosts compares the schemas that generated code has stored with those of its descriptors.
 func TestDoctorDescribesKindsLikeHosts(t *testing.T) {
-	n := newWorld(t, 1).Node(0).Runtime()
+	n := extend.Engine(newWorld(t, 1).Node(0))
 	for _, name := range n.KindNames() {
 		kind, err := n.Kind(t.Context(), name)
 		stored, failure := n.Admin().GetStateSchemas(t.Context(), &adminv1.GetStateSchemasRequest{Kind: name})

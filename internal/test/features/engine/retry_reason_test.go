@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
@@ -61,7 +62,7 @@ func TestLateRetryKeepsReason(t *testing.T) {
 		defer cancel()
 
 		request := &adminv1.ListProcessesRequest{Kind: cellKind.Name, Key: "a"}
-		_, err := c.Node(0).Runtime().Processes().ListProcesses(ctx, request)
+		_, err := extend.Engine(c.Node(0)).Processes().ListProcesses(ctx, request)
 		if !errors.Is(err, context.DeadlineExceeded) || !strings.Contains(fmt.Sprint(err), "bad block") {
 			t.Errorf("the error is %v", err)
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -45,7 +46,7 @@ func TestStalledBackgroundWork(t *testing.T) {
 		node := w.Node(0)
 		want := func(isStalled bool) {
 			t.Helper()
-			reply, err := node.Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
+			reply, err := extend.Engine(node).Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			if err != nil {
 				t.Fatal(err)
 			}

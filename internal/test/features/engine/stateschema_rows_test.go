@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -42,7 +43,7 @@ func TestProgramWithOtherKeyIsRefused(t *testing.T) {
 	}
 	defer node.Close()
 	// Older tools compare all that is in the field schemas with the state.
-	reply, err := node.Runtime().Admin().GetStateSchemas(t.Context(), &adminv1.GetStateSchemasRequest{Kind: probev1cajun.TrayKind})
+	reply, err := extend.Engine(node).Admin().GetStateSchemas(t.Context(), &adminv1.GetStateSchemasRequest{Kind: probev1cajun.TrayKind})
 	if err != nil || len(reply.GetSchemas()) != 1 || len(reply.GetRowSchemas()) != 2 {
 		t.Errorf("operators get %d schemas of the state and %d of the rows, %v", len(reply.GetSchemas()), len(reply.GetRowSchemas()), err)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -220,7 +221,7 @@ func TestOperatorsResetSchemas(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer old.Close()
-	admin := old.Runtime().Admin()
+	admin := extend.Engine(old).Admin()
 	schemas := func() int {
 		t.Helper()
 		reply, err := admin.GetStateSchemas(t.Context(), &adminv1.GetStateSchemasRequest{Kind: "test.Cell"})
@@ -287,7 +288,7 @@ func TestChangedRequestIsNotReadWrongly(t *testing.T) {
 	defer node.Close()
 	ctx := testContext(t)
 	for {
-		reply, err := node.Runtime().Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: "test.Cell", Key: "a"})
+		reply, err := extend.Engine(node).Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: "test.Cell", Key: "a"})
 		if err == nil && len(reply.GetReceived()) == 0 && len(reply.GetDeadLetters()) == 0 {
 			t.Fatal("the message is lost")
 		}

@@ -13,6 +13,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
@@ -95,7 +96,7 @@ func TestNodeCountsWorkflowsByVersion(t *testing.T) {
 		_, program := billsWith(declared.Versions{To: 1})
 
 		zero, first := declared.Versions{}.Part("Collect"), declared.Versions{From: 1, To: 1}.Part("Collect")
-		reply, err := v.mustStart(program).Runtime().Admin().GetStateSchemas(t.Context(),
+		reply, err := extend.Engine(v.mustStart(program)).Admin().GetStateSchemas(t.Context(),
 			&adminv1.GetStateSchemasRequest{Kind: "test.Bill", Count: []string{string(zero), string(first)}})
 		found := reply.GetStoredWork()
 		if err != nil || !reply.GetCountsVersions() || len(found) != 1 {

@@ -17,6 +17,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/metadata"
@@ -264,7 +265,7 @@ func TestRequestChangesBeforeNodeJoins(t *testing.T) {
 
 func unservedOf(t *testing.T, n *cajun.Node) (lines []string) {
 	t.Helper()
-	reply, err := n.Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
+	reply, err := extend.Engine(n).Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -349,7 +350,7 @@ func TestHopelessQueueCountsAsBlocked(t *testing.T) {
 
 		node = v.mustStart(b.hostOnly())
 		time.Sleep(5 * time.Second)
-		list, err := node.Runtime().Queues().ListQueues(t.Context(), new(adminv1.ListQueuesRequest))
+		list, err := extend.Engine(node).Queues().ListQueues(t.Context(), new(adminv1.ListQueuesRequest))
 		if q := list.GetQueues(); len(q) != 1 || q[0].GetStatus() != adminv1.QueueStatus_QUEUE_STATUS_BLOCKED || !strings.Contains(q[0].GetError(), "no node has") {
 			t.Errorf("without the method: %v, %v", list, err)
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -272,7 +273,7 @@ func TestFailedStreamHandlerLeavesNothing(t *testing.T) {
 					t.Errorf("the handler ran %d times, want 1", runs.Load())
 				}
 				w.hasSoon(t, counterFrom(w.Node(0), "called"), 0)
-				if n := engine.PartsOf(w.Node(0).Runtime()).Actors().Streams(); n != 0 {
+				if n := engine.PartsOf(extend.Engine(w.Node(0))).Actors().Streams(); n != 0 {
 					t.Errorf("%d streams are left, want 0", n)
 				}
 			})
@@ -377,8 +378,8 @@ func TestIteratorThatIgnoresItsContext(t *testing.T) {
 		late.wantEnd(connect.CodeUnavailable, "left")
 		time.Sleep(time.Minute)
 		for i := range 3 {
-			reading, feeding := dispatch.Of(w.Node(i).Runtime()).Peers.Streams()
-			if feeds := engine.PartsOf(w.Node(i).Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+			reading, feeding := dispatch.Of(extend.Engine(w.Node(i))).Peers.Streams()
+			if feeds := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 				t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 			}
 		}

@@ -11,6 +11,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -176,8 +177,8 @@ func TestFailedStreamsLeaveNothing(t *testing.T) {
 				}
 				time.Sleep(2 * time.Minute)
 				for i := range 2 {
-					reading, feeding := dispatch.Of(w.Node(i).Runtime()).Peers.Streams()
-					if feeds := engine.PartsOf(w.Node(i).Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+					reading, feeding := dispatch.Of(extend.Engine(w.Node(i))).Peers.Streams()
+					if feeds := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 						t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 					}
 				}
@@ -227,8 +228,8 @@ func TestInvalidStreamFrames(t *testing.T) {
 		s.stop()
 		time.Sleep(time.Minute)
 		for i := range 2 {
-			reading, feeding := dispatch.Of(w.Node(i).Runtime()).Peers.Streams()
-			if feeds := engine.PartsOf(w.Node(i).Runtime()).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
+			reading, feeding := dispatch.Of(extend.Engine(w.Node(i))).Peers.Streams()
+			if feeds := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Streams(); feeds != 0 || reading+feeding != 0 {
 				t.Errorf("node %d still has %d feeds, %d read streams and %d sent streams", i, feeds, reading, feeding)
 			}
 		}

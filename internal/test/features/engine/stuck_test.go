@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -63,7 +64,7 @@ func TestStuckHandlerOfStream(t *testing.T) {
 		if receive(t, "the open stream", open).err == nil || receive(t, "the stuck stream", opening).err == nil {
 			t.Error("a stream of the abandoned instance has ended without an error")
 		}
-		if n := engine.PartsOf(w.Node(owner).Runtime()).Actors().Streams(); n != 0 {
+		if n := engine.PartsOf(extend.Engine(w.Node(owner))).Actors().Streams(); n != 0 {
 			t.Errorf("the node counts %d streams", n)
 		}
 

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 )
@@ -105,7 +106,7 @@ func TestMissingTimer(t *testing.T) {
 		ctx := testContext(t)
 		c := newTimedCounter(t, w, owner)
 		for _, want := range []bool{true, false} {
-			reply, err := w.Node(0).Runtime().Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{Kind: probev1cajun.CounterKind, Key: c.pid.Key(),
+			reply, err := extend.Engine(w.Node(0)).Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{Kind: probev1cajun.CounterKind, Key: c.pid.Key(),
 				Name: "t", Change: adminv1.TimerChange_TIMER_CHANGE_REMOVE})
 			if err != nil || reply.GetFound() != want {
 				t.Fatalf("the removal returns %v, %v, want found: %v", reply, err, want)

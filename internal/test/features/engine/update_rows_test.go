@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -125,7 +126,7 @@ func TestOlderProgramKeepsRows(t *testing.T) {
 				must(key, note, 0)
 			}
 		}
-		if _, err := engine.PartsOf(client.Runtime()).Indexes().Request(ctx, probev1cajun.ShelfKind, false); err != nil {
+		if _, err := engine.PartsOf(extend.Engine(client)).Indexes().Request(ctx, probev1cajun.ShelfKind, false); err != nil {
 			t.Fatal(err)
 		}
 		time.Sleep(time.Minute)

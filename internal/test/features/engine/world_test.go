@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
@@ -40,7 +41,7 @@ func newWorld(t testing.TB, nodes int, opts ...cajun.Option) *world {
 func (w *world) now() time.Time {
 	latest := int64(0)
 	for i := range w.Size() {
-		latest = max(latest, engine.PartsOf(w.Node(i).Runtime()).Actors().Clock.Now())
+		latest = max(latest, engine.PartsOf(extend.Engine(w.Node(i))).Actors().Clock.Now())
 	}
 	return time.Unix(0, latest)
 }
@@ -51,7 +52,7 @@ func (w *world) skip(d time.Duration) {
 	w.t.Helper()
 	end := w.now().Add(d).UnixNano()
 	for i := range w.Size() {
-		actors := engine.PartsOf(w.Node(i).Runtime()).Actors()
+		actors := engine.PartsOf(extend.Engine(w.Node(i))).Actors()
 		if err := actors.Clock.AdvanceTo(w.t.Context(), end); err != nil {
 			w.t.Fatal(err)
 		}

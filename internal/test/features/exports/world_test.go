@@ -21,6 +21,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/exportfile"
+	"github.com/cajun-go/cajun/internal/extend"
 	boxesv1 "github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/boxes/v1/boxesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -212,7 +213,7 @@ func (w world) step(key string, step *statev1.ImportStep) {
 	step.Run = 1
 	result := new(statev1.ImportResult)
 	pgtest.Until(w, "the actor is not busy", func() bool {
-		answer, err := dispatch.Ask(w.Context(), w.Client().Runtime(), boxesv1cajun.BoxKind, key, link.TaskImport, must(proto.Marshal(step)))
+		answer, err := dispatch.Ask(w.Context(), extend.Engine(w.Client()), boxesv1cajun.BoxKind, key, link.TaskImport, must(proto.Marshal(step)))
 		w.check(errors.Join(err, proto.Unmarshal(answer, result)))
 		return result.GetOutcome() != statev1.ImportResult_OUTCOME_BUSY
 	})

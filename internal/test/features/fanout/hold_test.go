@@ -10,6 +10,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -18,7 +19,7 @@ import (
 func (c *crowd) holdForImport(key string) {
 	step := &statev1.ImportStep{Action: statev1.ImportStep_ACTION_HOLD, Run: 1}
 	request := &adminv1.ImportRequest{Actors: []*adminv1.ActorSteps{{Kind: crowdv1cajun.StageKind, Key: key, Steps: []*statev1.ImportStep{step}}}}
-	reply, err := bulkapi.New(engine.InspectorOf(c.Client().Runtime())).Import(c.t.Context(), request)
+	reply, err := bulkapi.New(engine.InspectorOf(extend.Engine(c.Client()))).Import(c.t.Context(), request)
 	if err != nil || !reply.GetActors()[0].GetResult().GetIsHeld() {
 		c.t.Fatalf("%s is not held: %v, %v", key, reply, err)
 	}

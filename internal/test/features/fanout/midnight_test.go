@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -41,7 +42,7 @@ func TestMidnight(t *testing.T) {
 		})
 		pass(midnight.Sub(c.Now()) + 45*time.Second)
 		inMemory := 0
-		for range (actor.Inspector{System: engine.PartsOf(c.Node(0).Runtime()).Actors()}).Actors(crowdv1cajun.FanKind) {
+		for range (actor.Inspector{System: engine.PartsOf(extend.Engine(c.Node(0))).Actors()}).Actors(crowdv1cajun.FanKind) {
 			inMemory++
 		}
 		if inMemory != kept {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
 )
 
@@ -94,7 +95,7 @@ func TestOperatorEndsSendAll(t *testing.T) {
 		last := fanKey(twoPages - 1)
 		c.sell("a", twoPages)
 		g := c.hold(fanKey(0), 1)
-		admin := c.Node(0).Runtime().Admin()
+		admin := extend.Engine(c.Node(0)).Admin()
 		c.run("a", steps(singToAll, singToAll, func(ctx context.Context, s *stage) error {
 			return errors.Join(s.sing(ctx, cajun.Keys{last}), crowdv1cajun.NewFanPid(s.self, last).Hear(ctx, s.next()))
 		}))

@@ -15,6 +15,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	crowdv1 "github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/crowd/v1/crowdv1cajun"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -301,7 +302,7 @@ func TestHandlerThatHangs(t *testing.T) {
 		c.run("a", singToAll)
 		<-g.reached
 		pass(time.Second)
-		shown, err := c.Node(0).Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: crowdv1cajun.StageKind, Key: "a"})
+		shown, err := extend.Engine(c.Node(0)).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: crowdv1cajun.StageKind, Key: "a"})
 		if sent := shown.GetSent(); err != nil || len(sent) != 1 || sent[0].GetReceivers() != "the keys in tickets" || sent[0].GetPassed() != 1024 {
 			t.Errorf("the operator sees %v, %v", sent, err)
 		}

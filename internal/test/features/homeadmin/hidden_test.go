@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
@@ -42,7 +43,7 @@ func TestOperatorsSeeNoHiddenField(t *testing.T) {
 		const kind, key = tenantsv1cajun.InvoiceKind, "acme/1"
 		w := newWorld(t, 1, cajun.WithState(earlierEntries{}.wrap(memstate.New())))
 		w.program.Fill(t, w.invoice(key))
-		node := w.Node(0).Runtime()
+		node := extend.Engine(w.Node(0))
 		for view, got := range map[string]string{
 			"actor":   fmt.Sprint(node.Admin().GetActor(neutral.Context(t), &adminv1.GetActorRequest{Kind: kind, Key: key})),
 			"history": fmt.Sprint(node.Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: kind, Key: key})),
@@ -61,7 +62,7 @@ func TestDeadLetterShowsRequestWithoutHiddenFields(t *testing.T) {
 		w.program.Fill(t, w.invoice("acme/1"))
 		w.Advance(10 * time.Minute)
 
-		list, err := w.Node(0).Runtime().Admin().ListDeadLetters(neutral.Context(t), &adminv1.ListDeadLettersRequest{WithRequests: true})
+		list, err := extend.Engine(w.Node(0)).Admin().ListDeadLetters(neutral.Context(t), &adminv1.ListDeadLettersRequest{WithRequests: true})
 		if got := list.String(); err != nil || strings.Contains(got, homeadmin.Secret) || !strings.Contains(got, "hello") {
 			t.Errorf("the dead letters are %s: %v", got, err)
 		}
@@ -93,7 +94,7 @@ func TestHistoryIsReadWithoutSeal(t *testing.T) {
 		store.isFull.Store(true)
 		defer store.isFull.Store(false)
 		for _, field := range []string{"", "cents"} {
-			got, err := w.Node(0).Runtime().Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: kind, Key: key, Field: field})
+			got, err := extend.Engine(w.Node(0)).Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: kind, Key: key, Field: field})
 			if len(got.GetEntries()) == 0 {
 				t.Errorf("the history of the field %q is empty: %v", field, err)
 			}

@@ -22,6 +22,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/admin/homeclient"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
@@ -286,7 +287,7 @@ func TestWrongHomes(t *testing.T) {
 			t.Errorf("%q/%.20q: %v", test.option, test.name, err)
 		}
 	}
-	homes := w.Node(0).Runtime().Homes()
+	homes := extend.Engine(w.Node(0)).Homes()
 	token := must[*adminv1.ExportHomeResponse](t)(homes.ExportHome(neutral.Context(t), &adminv1.ExportHomeRequest{Option: "tenant", Name: "acme"})).GetNextPageToken()
 	_, other := homes.ExportHome(neutral.Context(t), &adminv1.ExportHomeRequest{Option: "tenant", Name: "other", PageToken: token})
 	_, method := homes.DeleteHome(neutral.Context(t), &adminv1.DeleteHomeRequest{Option: "tenant", Name: "acme", PageToken: token})

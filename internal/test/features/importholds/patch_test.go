@@ -16,6 +16,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -178,7 +179,7 @@ func TestTimersGoOnAfterManyRows(t *testing.T) {
 		for _, step := range patchOf(insert, 1, 3, rows...) {
 			time.Sleep(time.Second)
 			step.Run = 1
-			must(dispatch.Ask(neutral.Context(t), c.Client().Runtime(), probev1cajun.ShelfKind, "s", link.TaskImport, must(proto.Marshal(step))))
+			must(dispatch.Ask(neutral.Context(t), extend.Engine(c.Client()), probev1cajun.ShelfKind, "s", link.TaskImport, must(proto.Marshal(step))))
 		}
 		time.Sleep(10 * time.Second)
 		if !called.Load() {

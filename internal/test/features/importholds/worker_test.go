@@ -15,6 +15,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -44,7 +45,7 @@ func (w world) wantQueues(want ...string) {
 	w.Helper()
 	w.pass(time.Second)
 	var got []string
-	for _, q := range must(w.Client().Runtime().Queues().ListQueues(w.Context(), new(adminv1.ListQueuesRequest))).GetQueues() {
+	for _, q := range must(extend.Engine(w.Client()).Queues().ListQueues(w.Context(), new(adminv1.ListQueuesRequest))).GetQueues() {
 		got = append(got, fmt.Sprint(q.GetKey(), " ", q.GetLength()))
 	}
 	slices.Sort(got)
@@ -162,7 +163,7 @@ func TestRefreshWaitsForClosedActors(t *testing.T) {
 		w.check(cajun.Schedule(neutral.Context(t), w.worker("a").Plain, new(queuesv1.Job), cajun.Timer{Name: "held", After: time.Second}))
 		w.want(done, "a", only(closeIt))
 		activations.Store(0)
-		admin := w.Client().Runtime().Admin()
+		admin := extend.Engine(w.Client()).Admin()
 		must(admin.RefreshActors(neutral.Context(t), &adminv1.RefreshActorsRequest{Kind: w.kind}))
 		want := func(when string, activated int32, hasEnded bool) {
 			w.pass(5 * time.Minute)

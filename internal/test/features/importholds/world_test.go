@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
@@ -161,7 +162,7 @@ func (w world) wantTexts(key, want string) {
 func (w world) try(key string, step *statev1.ImportStep) (*statev1.ImportResult, error) {
 	step = proto.CloneOf(step)
 	step.Run = cmp.Or(step.GetRun(), 1)
-	answer, err := dispatch.Ask(cajun.WithPrincipal(w.Context(), "operator:olga"), w.Client().Runtime(), w.kind, key, link.TaskImport,
+	answer, err := dispatch.Ask(cajun.WithPrincipal(w.Context(), "operator:olga"), extend.Engine(w.Client()), w.kind, key, link.TaskImport,
 		must(proto.Marshal(step)))
 	result := new(statev1.ImportResult)
 	return result, cmp.Or(err, proto.Unmarshal(answer, result))
@@ -244,7 +245,7 @@ func (w world) dump(key string, action statev1.ImportStep_Action) []*statev1.Imp
 
 // history returns the methods and principals of the entries of an actor, the newest first.
 func (w world) history(key string) (entries []string) {
-	for _, e := range must(w.Client().Runtime().Collections().ReadHistory(w.Context(), &adminv1.ReadHistoryRequest{Kind: tenantsv1cajun.InvoiceKind, Key: key})).GetEntries() {
+	for _, e := range must(extend.Engine(w.Client()).Collections().ReadHistory(w.Context(), &adminv1.ReadHistoryRequest{Kind: tenantsv1cajun.InvoiceKind, Key: key})).GetEntries() {
 		entries = append(entries, strings.TrimSpace(e.GetMethod()+" "+e.GetPrincipal()))
 	}
 	return entries

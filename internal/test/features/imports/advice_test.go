@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -44,7 +45,7 @@ func TestCancelledRestoreLeavesEarlierHoldsAsTheyWere(t *testing.T) {
 		file := w.export(true)
 		w.apply(file, restoring())
 		w.interrupt(file, restoring(), "closing")
-		held, err := bulkapi.New(engine.InspectorOf(w.node.Runtime())).ListHeld(w.Context(), new(adminv1.ListHeldRequest))
+		held, err := bulkapi.New(engine.InspectorOf(extend.Engine(w.node))).ListHeld(w.Context(), new(adminv1.ListHeldRequest))
 		if all := held.GetActors(); len(all) != 1 || all[0].GetAwaitsRestore() {
 			w.Errorf("the held actors are %v (%v)", all, err)
 		}

@@ -12,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -171,7 +172,7 @@ func (s *suspended) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*
 	s.w.node = s.w.cluster.Node(0)
 	s.w.wantCents("acme/2", 1)
 	time.Sleep(time.Minute)
-	s.Service = bulkapi.New(engine.InspectorOf(s.w.node.Runtime()))
+	s.Service = bulkapi.New(engine.InspectorOf(extend.Engine(s.w.node)))
 	s.isAwake = true
 	return reply, nil
 }
@@ -179,7 +180,7 @@ func (s *suspended) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*
 func TestSuspendedCommandRepeatsNoForgottenCall(t *testing.T) {
 	test(t, func(w *world) {
 		file := lines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(homeadmin.Add(1)).GetFunction()), 2)
-		service := &suspended{Service: bulkapi.New(engine.InspectorOf(w.node.Runtime())), w: w}
+		service := &suspended{Service: bulkapi.New(engine.InspectorOf(extend.Engine(w.node))), w: w}
 		m, err := importer.Check(w.Context(), service, strings.NewReader(file), importer.Options{Kind: kind, Call: "Run", Folder: w.folder})
 		if err != nil {
 			w.Fatal(err)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -27,7 +28,7 @@ import (
 func (w *world) useCopy() {
 	w.Helper()
 	store := memstate.New()
-	id, err := engine.InspectorOf(w.node.Runtime()).State.Cluster(w.Context())
+	id, err := engine.InspectorOf(extend.Engine(w.node)).State.Cluster(w.Context())
 	if err := errors.Join(err, store.Bind(w.Context(), id)); err != nil {
 		w.Fatal(err)
 	}

@@ -21,6 +21,7 @@ import (
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
@@ -74,7 +75,7 @@ func (d deployed) PrepareImport(ctx context.Context, r *adminv1.PrepareImportReq
 // applyAfter is apply for a cluster with such a program. It returns the notes of the preview, and the error of Apply.
 func (w *world) applyAfter(d deployed, file string, o importer.Options) (string, error) {
 	w.Helper()
-	d.Service = bulkapi.New(engine.InspectorOf(w.node.Runtime()))
+	d.Service = bulkapi.New(engine.InspectorOf(extend.Engine(w.node)))
 	o.Folder = w.folder
 	m, err := importer.Check(w.Context(), d, strings.NewReader(file), o)
 	if err != nil {
@@ -168,7 +169,7 @@ func TestRestoreAfterTwoDeployments(t *testing.T) {
 
 		removal := withMessage("InvoiceState", func(m *descriptorpb.DescriptorProto) { m.Field = m.Field[:4] })
 		reuse := withMessage("InvoiceState", func(m *descriptorpb.DescriptorProto) { m.Field[4].Number = new(int32(9)) })
-		node := engine.InspectorOf(w.node.Runtime())
+		node := engine.InspectorOf(extend.Engine(w.node))
 		info, _ := node.Table.Kind(kind)
 		for _, d := range []deployed{removal, reuse} {
 			changed := protodesc.ToFileDescriptorProto(tenantsv1.File_tenants_v1_tenants_proto)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -28,7 +29,7 @@ func (w *world) importOneCall() {
 func TestImportWaitsForFullMailbox(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := &world{T: t, Program: new(homeadmin.Program), folder: t.TempDir()}
-		w.node = neutral.Start(t, 1, w.Host(), cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		w.node = neutral.Start(t, 1, w.Host(), extend.WithConfig(func(c *engine.Config) error {
 			for i, h := range c.Hosts {
 				small := *h.Kind
 				small.MailboxCapacity, c.Hosts[i].Kind = 2, &small

@@ -12,6 +12,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -51,7 +52,7 @@ func TestChainOfUniqueValuesTakesFewStepsForEach(t *testing.T) {
 			before, after = before+fmt.Sprintf("acme/%d,%d\n", i, number), after+fmt.Sprintf("acme/%d,%d\n", i, number+1)
 		}
 		w.apply(before, bulk.Options{Kind: kind})
-		service := &counted{Service: bulkapi.New(engine.InspectorOf(w.node.Runtime()))}
+		service := &counted{Service: bulkapi.New(engine.InspectorOf(extend.Engine(w.node)))}
 		m, err := importer.Check(w.Context(), service, strings.NewReader(after), importer.Options{Kind: kind, Update: true, Folder: w.folder})
 		if err != nil {
 			w.Fatal(err)

@@ -17,6 +17,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
@@ -85,7 +86,7 @@ func (s *losing) CallEach(ctx context.Context, r *adminv1.CallEachRequest) (*adm
 
 func (w *world) callLosing(file string, then func()) (bulk.Result, error) {
 	w.Helper()
-	service := &losing{bulkapi.New(engine.InspectorOf(w.node.Runtime())), then}
+	service := &losing{bulkapi.New(engine.InspectorOf(extend.Engine(w.node))), then}
 	m, err := importer.Check(w.Context(), service, strings.NewReader(file), importer.Options{Kind: kind, Call: "Run", Folder: w.folder})
 	if err != nil {
 		w.Fatal(err)

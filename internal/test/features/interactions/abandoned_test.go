@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 )
@@ -187,7 +188,7 @@ func TestPeriodicTimerThatHangs(t *testing.T) {
 		}
 
 		trap.release()
-		w.check(errOf(w.Node(0).Runtime().Admin().ChangeTimer(w.ctx, &adminv1.ChangeTimerRequest{
+		w.check(errOf(extend.Engine(w.Node(0)).Admin().ChangeTimer(w.ctx, &adminv1.ChangeTimerRequest{
 			Kind: seamsv1cajun.CellKind, Key: "a", Name: "t", Change: adminv1.TimerChange_TIMER_CHANGE_RESUME})))
 		time.Sleep(5 * time.Minute)
 		if runs := trap.runs.Load(); runs < 3+5 {
@@ -215,7 +216,7 @@ func TestPeriodicTimerThatHangs(t *testing.T) {
 // TestOperatorSeesStuckCode also checks that a handler within its deadline is abandoned if its caller has left.
 func TestOperatorSeesStuckCode(t *testing.T) {
 	run(t, "", 1, func(w *world) {
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		trap := w.newTrap(2)
 		_ = w.try(w.ctx, "late", trap.hang)
 		waysToRun["caller has left"](w, "left", trap.hang)

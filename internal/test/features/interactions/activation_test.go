@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 )
 
@@ -66,7 +67,7 @@ func TestWaitSeesChangeOfActivation(t *testing.T) {
 		"transaction": {once(), func(w *world) { w.do("b", call("a", put("x"))) }},
 		"message":     {once(tell("b")), func(w *world) { w.glance("a", false) }},
 		"refresh": {once(), func(w *world) {
-			w.check(errOf(w.Node(0).Runtime().Admin().RefreshActors(w.ctx, &adminv1.RefreshActorsRequest{Kind: seamsv1cajun.CellKind})))
+			w.check(errOf(extend.Engine(w.Node(0)).Admin().RefreshActors(w.ctx, &adminv1.RefreshActorsRequest{Kind: seamsv1cajun.CellKind})))
 		}},
 	} {
 		run(t, name, 1, func(w *world) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/task/storedtask"
@@ -231,7 +232,7 @@ func TestOperatorKeepsSentMessages(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		w.do("from", add(1), tell("to", failFor(3*time.Minute), add(1)))
 		time.Sleep(2 * time.Minute)
-		w.check(errOf(w.Node(0).Runtime().Admin().DeleteActor(w.ctx, &adminv1.DeleteActorRequest{Kind: seamsv1cajun.CellKind, Key: "from"})))
+		w.check(errOf(extend.Engine(w.Node(0)).Admin().DeleteActor(w.ctx, &adminv1.DeleteActorRequest{Kind: seamsv1cajun.CellKind, Key: "from"})))
 		time.Sleep(5 * time.Minute)
 		w.want("from", 0, "")
 		w.want("to", 1, "")

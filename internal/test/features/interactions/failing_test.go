@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
@@ -131,7 +132,7 @@ var failingGauge = regexp.MustCompile(`\ncajun_work_failing\{.*\} [1-9]`)
 func (w *world) shows(text string) (isCounted, isListed bool) {
 	isCounted = failingGauge.MatchString(neutral.Metrics(w.t, w.Node(0)))
 
-	admin := w.Node(0).Runtime().Admin()
+	admin := extend.Engine(w.Node(0)).Admin()
 	failing, err := admin.ListFailingMessages(w.ctx, new(adminv1.ListFailingMessagesRequest))
 	w.check(err)
 	dead, err := admin.ListDeadLetters(w.ctx, new(adminv1.ListDeadLettersRequest))

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -47,7 +48,7 @@ func (w *world) many(count int, f func(w *world, key string) error) {
 	callers.Wait()
 	w.check(pause(20*time.Second)(w.ctx, nil))
 	for i := range w.Size() {
-		if n := engine.PartsOf(w.Node(i).Runtime()).Actors().Admitted(); n != 0 {
+		if n := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Admitted(); n != 0 {
 			w.t.Errorf("node %d still counts %d pieces of work", i, n)
 		}
 	}
@@ -155,7 +156,7 @@ func TestOperatorsSeeMaxRunning(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		w.do("second")
 		wantLane := func(waiting uint32, refuses bool) {
-			c, err := w.Node(0).Runtime().Admin().GetCluster(w.ctx, new(adminv1.GetClusterRequest))
+			c, err := extend.Engine(w.Node(0)).Admin().GetCluster(w.ctx, new(adminv1.GetClusterRequest))
 			w.check(err)
 			lanes := c.GetMembers()[0].GetLoad().GetLanes()
 			if len(lanes) != 1 || lanes[0].GetBottleneck() != "max_running" || lanes[0].GetLimit() != 1 || lanes[0].GetWaiting() != waiting ||

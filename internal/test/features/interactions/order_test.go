@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -280,7 +281,7 @@ func TestSendAllToFullMailboxIsInTheDeadlock(t *testing.T) {
 		}
 		w.want("a", done.Load(), "")
 		w.want("b", 0, "first")
-	}, cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	}, extend.WithConfig(func(c *engine.Config) error {
 		for i, h := range c.Hosts {
 			kind := *h.Kind
 			kind.MailboxCapacity, c.Hosts[i].Kind = capacity, &kind

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -98,7 +99,7 @@ func (w *world) wantNoWork() {
 	w.t.Helper()
 	time.Sleep(time.Second)
 	for i := range w.Size() {
-		if n := engine.PartsOf(w.Node(i).Runtime()).Actors().Admitted(); n != 0 {
+		if n := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Admitted(); n != 0 {
 			w.t.Errorf("node %d counts %d pieces of work", i, n)
 		}
 	}
@@ -106,7 +107,7 @@ func (w *world) wantNoWork() {
 
 func (w *world) passivate(key string) {
 	w.t.Helper()
-	_, err := w.Node(0).Runtime().Admin().PassivateActor(w.ctx, &adminv1.PassivateActorRequest{Kind: seamsv1cajun.CellKind, Key: key})
+	_, err := extend.Engine(w.Node(0)).Admin().PassivateActor(w.ctx, &adminv1.PassivateActorRequest{Kind: seamsv1cajun.CellKind, Key: key})
 	w.check(err)
 }
 

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
@@ -241,7 +242,7 @@ func TestLargeStateIsNotEncoded(t *testing.T) {
 		})
 		w.watch(t.Context(), w.room("small").Get, req).gets("failed_precondition")
 		w.watch(t.Context(), w.room("large").Get, req).gets("")
-	}, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
+	}, extend.WithConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
 }
 
 func TestWatchedHandlerDoesNotPassivate(t *testing.T) {
@@ -294,7 +295,7 @@ func TestWatchedActorsLeaveUnderPressure(t *testing.T) {
 		}
 		w.write("a", "2")
 		r.gets("1", "2")
-	}, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
+	}, extend.WithConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
 }
 
 // TestReadersWithoutGoroutines follows a log without its generated types, with many readers in one goroutine.
@@ -303,7 +304,7 @@ func TestReadersWithoutGoroutines(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		kind := &rpc.Kind{Name: livev1cajun.RoomKind}
 		encoded := rpc.TypeOf[*emptypb.Empty]()
-		read := dispatch.Read{Pid: dispatch.NewPid(w.client.Runtime(), kind, "log"), Request: new(emptypb.Empty),
+		read := dispatch.Read{Pid: dispatch.NewPid(extend.Engine(w.client), kind, "log"), Request: new(emptypb.Empty),
 			Method: rpc.NewMethod(kind, "Messages", rpc.MethodOptions{NoSideEffects: true}, encoded, encoded),
 			Next:   dispatch.NextField(new(livev1.After).ProtoReflect().Descriptor(), new(livev1.Page).ProtoReflect().Descriptor())}
 		bell := sleep.NewBell()

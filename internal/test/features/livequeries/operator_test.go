@@ -13,18 +13,19 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // await calls AwaitCommit of the API for operators on the client.
 func (w *world) await(key string, ticket uint64) (uint64, error) {
-	reply, err := w.client.Runtime().Live().AwaitCommit(w.t.Context(), &adminv1.AwaitCommitRequest{Kind: "live.v1.Room", Key: key, Ticket: ticket})
+	reply, err := extend.Engine(w.client).Live().AwaitCommit(w.t.Context(), &adminv1.AwaitCommitRequest{Kind: "live.v1.Room", Key: key, Ticket: ticket})
 	return reply.GetTicket(), err
 }
 
 // TestAwaitCommit changes rooms on all nodes, alone and in a transaction that another node stores.
 func TestAwaitCommit(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
-		admin := w.client.Runtime().Admin()
+		admin := extend.Engine(w.client).Admin()
 		nested := func(key, value string) {
 			w.run("root", w.with(func(ctx context.Context, r *room, _ *text) (*text, error) {
 				r.state.Number++
@@ -67,7 +68,7 @@ func TestAwaitCommitLeavesActorsAlone(t *testing.T) {
 				t.Fatalf("the wait has ended without a commit, with the error %v", err)
 			}
 		}
-		actor, err := w.client.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "live.v1.Room", Key: "a"})
+		actor, err := extend.Engine(w.client).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "live.v1.Room", Key: "a"})
 		if err != nil || actor.GetActor().GetInMemory() || w.activations.Load() != 1 {
 			t.Errorf("after %d activations, the actor is %v, %v", w.activations.Load(), actor, err)
 		}
@@ -87,7 +88,7 @@ func TestAwaitCommitIsBounded(t *testing.T) {
 		if _, err := w.await("a", ticket); connect.CodeOf(err) != connect.CodeResourceExhausted {
 			t.Errorf("a wait above the bound has the error %v", err)
 		}
-		if _, err := w.client.Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "live.v1.Room", Key: "a"}); err != nil {
+		if _, err := extend.Engine(w.client).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: "live.v1.Room", Key: "a"}); err != nil {
 			t.Error(err)
 		}
 		pages.Wait()
@@ -109,7 +110,7 @@ func TestAwaitCommitIsBounded(t *testing.T) {
 func TestOperatorContinuesLogThatHasBegunAnew(t *testing.T) {
 	inWorld(t, func(t *testing.T, w *world) {
 		server := connect.NewServer()
-		adminv1connect.RegisterLiveServiceHandler(server, w.client.Runtime().Live())
+		adminv1connect.RegisterLiveServiceHandler(server, extend.Engine(w.client).Live())
 		client := adminv1connect.NewLiveServiceClient(connect.NewClient(connectinprocess.New(server)))
 		// watch checks the first results of a stream, and returns the position after the first one.
 		watch := func(from []byte, want ...string) (position []byte) {
@@ -137,7 +138,7 @@ func TestOperatorContinuesLogThatHasBegunAnew(t *testing.T) {
 		}
 		w.run("log", w.appending("old"))
 		position := watch(nil, "old")
-		if _, err := w.client.Runtime().Admin().DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: "live.v1.Room", Key: "log"}); err != nil {
+		if _, err := extend.Engine(w.client).Admin().DeleteActor(t.Context(), &adminv1.DeleteActorRequest{Kind: "live.v1.Room", Key: "log"}); err != nil {
 			t.Fatal(err)
 		}
 		w.run("log", w.appending("young"))

@@ -6,12 +6,13 @@ import (
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // firstLane returns the worst lane that operators see, or nil.
 func firstLane(t *testing.T, w *world) *adminv1.Lane {
 	t.Helper()
-	c, err := w.node.Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+	c, err := extend.Engine(w.node).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -64,7 +65,7 @@ func TestCallersWaitForRoom(t *testing.T) {
 					callers.Go(func() { w.add(w.other, i, strings.Replace(script, "nested", fmt.Sprint("nested", i), 1), 1) })
 				}
 				during(100 * time.Millisecond)
-				if got := engine.PartsOf(w.node.Runtime()).Actors().MemoryPressure(); got != memory.Delaying {
+				if got := engine.PartsOf(extend.Engine(w.node)).Actors().MemoryPressure(); got != memory.Delaying {
 					t.Errorf("the pressure is %v, want Delaying", got)
 				}
 				callers.Wait()
@@ -126,7 +127,7 @@ func TestRefusal(t *testing.T) {
 			t.Errorf("the removal of a timer is refused: %v", err)
 		}
 		during(time.Minute)
-		if got := engine.PartsOf(w.node.Runtime()).Actors().MemoryPressure(); got != memory.Refusing || w.metric("cajun_memory_refusals_total") != 2 ||
+		if got := engine.PartsOf(extend.Engine(w.node)).Actors().MemoryPressure(); got != memory.Refusing || w.metric("cajun_memory_refusals_total") != 2 ||
 			w.metric("cajun_memory_limit_bytes") != 100*mib || w.metric("cajun_memory_used_bytes") < 75*mib {
 			t.Errorf("the pressure is %v, or the metrics are wrong", got)
 		}

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -131,7 +132,7 @@ func (w *world) hosts() cajun.Option {
 		return []cajun.Handler[*cell]{cajun.Handle(k.add, (*cell).add), cajun.HandleOneWay(k.note, (*cell).note),
 			cajun.Handle(k.join, (*cell).add), cajun.HandleStream(k.watch, (*cell).watch)}
 	}
-	return cajun.Options(cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	return cajun.Options(extend.WithConfig(func(c *engine.Config) error {
 		c.Gauge = w.heap
 		c.HandlerReplay = nil
 		return nil

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
@@ -233,7 +234,7 @@ func (s *shop) resend() {
 // change lets an operator change the open workflow of the order.
 func (s *shop) change(change adminv1.ProcessChange) {
 	s.t.Helper()
-	admin := s.Client().Runtime().Admin()
+	admin := extend.Engine(s.Client()).Admin()
 	actor, err := admin.GetActor(s.ctx(), &adminv1.GetActorRequest{Kind: s.kind.Name, Key: "a"})
 	s.must(err)
 	open := actor.GetProcesses()[len(actor.GetProcesses())-1]

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -64,7 +65,7 @@ func TestMaxMessage(t *testing.T) {
 		type blob = wrapperspb.BytesValue
 		kind := &cajun.Kind{Name: "test.v1.Echo"}
 		echo := cajun.NewMethod[*blob, *blob](kind, "Echo", cajun.MethodOptions{})
-		c := neutral.Start(t, 1, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.MaxMessage = 64 << 10; return nil }),
+		c := neutral.Start(t, 1, extend.WithConfig(func(c *engine.Config) error { c.MaxMessage = 64 << 10; return nil }),
 			cajun.Host(kind, func(*cajun.Self) (*counter, error) { return new(counter), nil },
 				cajun.Handle(echo, func(_ *counter, _ context.Context, r *blob) (*blob, error) { return r, nil })))
 		for size, fits := range map[int]bool{60 << 10: true, 70 << 10: false} {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -28,7 +29,7 @@ func TestWarnsOfLoopbackAddress(t *testing.T) {
 				log.want(t, 0, "loopback")
 
 				for _, machine := range []string{"another machine", "a third one"} {
-					err := engine.PartsOf(c.Node(0).Runtime()).Actors().Session.Update(neutral.Context(t), func(m *member.Member) { m.Loopback = machine })
+					err := engine.PartsOf(extend.Engine(c.Node(0))).Actors().Session.Update(neutral.Context(t), func(m *member.Member) { m.Loopback = machine })
 					if err != nil {
 						t.Fatal(err)
 					}

@@ -20,6 +20,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -118,19 +119,19 @@ func TestWithInsecureListen(t *testing.T) {
 	}
 }
 
-func TestWithRuntimeConfig(t *testing.T) {
-	rename := cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Name += "-b"; return nil })
+func TestWithConfig(t *testing.T) {
+	rename := extend.WithConfig(func(c *engine.Config) error { c.Name += "-b"; return nil })
 	if got := self(t, cajun.WithName("a"), rename).Name; got != "a-b" {
 		t.Errorf("the cluster calls the node %q", got)
 	}
 	refusal := errors.New("not today")
-	if _, err := start(t, cajun.WithRuntimeConfig(func(*engine.Config) error { return refusal })); !errors.Is(err, refusal) {
+	if _, err := start(t, extend.WithConfig(func(*engine.Config) error { return refusal })); !errors.Is(err, refusal) {
 		t.Errorf("Start returns %v, want the error of the function", err)
 	}
 }
 
 func TestHostIfPossible(t *testing.T) {
-	host := cajun.HostIfPossible(newCounters(new(cajun.Kind), cajun.MethodOptions{}).host())
+	host := extend.HostIfPossible(newCounters(new(cajun.Kind), cajun.MethodOptions{}).host())
 	for name, tt := range map[string]struct {
 		option cajun.Option
 		kinds  int
@@ -148,7 +149,7 @@ func TestHostIfPossible(t *testing.T) {
 
 func TestWithHandlerReplay(t *testing.T) {
 	k := newCounters(new(cajun.Kind), cajun.MethodOptions{})
-	c := neutral.Start(t, 1, k.host(), cajun.WithHandlerReplay())
+	c := neutral.Start(t, 1, k.host(), extend.WithHandlerReplay())
 	if sum := k.add(t, c.Node(0), "a"); sum != 1 || k.runs.Load() != 2 {
 		t.Errorf("the sum is %d after %d runs, want 1 after 2", sum, k.runs.Load())
 	}

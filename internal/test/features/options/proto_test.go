@@ -20,6 +20,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
@@ -104,7 +105,7 @@ func TestHistory(t *testing.T) {
 				}
 				c.Advance(time.Hour)
 			}
-			page, err := c.Node(0).Runtime().Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: k.kind.Name, Key: "a"})
+			page, err := extend.Engine(c.Node(0)).Collections().ReadHistory(neutral.Context(t), &adminv1.ReadHistoryRequest{Kind: k.kind.Name, Key: "a"})
 			if len(page.GetEntries()) != want || (err == nil) != options.GetHistory() {
 				t.Errorf("with %v, the history is %v: %v", options, page, err)
 			}

@@ -10,12 +10,13 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // children returns the statuses of the processes that child has started, in the order of their starts.
 func (w *world) children() string {
 	w.t.Helper()
-	actor, err := w.Node(w.node).Runtime().Admin().GetActor(w.t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "child"})
+	actor, err := extend.Engine(w.Node(w.node)).Admin().GetActor(w.t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "child"})
 	w.must(err)
 	var all []string
 	byNumber := func(a, b *adminv1.Process) int { return cmp.Compare(a.GetNumber(), b.GetNumber()) }

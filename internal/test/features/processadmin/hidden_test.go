@@ -8,6 +8,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/admin/processview"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // TestResultsNeedThePermissionHidden has results that a step can make of a hidden field.
@@ -25,7 +26,7 @@ func TestResultsNeedThePermissionHidden(t *testing.T) {
 		check := func(ctx context.Context, areShown bool) {
 			t.Helper()
 			request := &adminv1.GetProcessRequest{Kind: orders.Name, Key: "17", Number: w.latest("17").GetNumber()}
-			reply, err := w.Client().Runtime().Processes().GetProcess(ctx, request)
+			reply, err := extend.Engine(w.Client()).Processes().GetProcess(ctx, request)
 			w.must(err)
 			results := make(map[string]*adminv1.ProcessValue)
 			for _, s := range reply.GetProcess().GetSteps() {

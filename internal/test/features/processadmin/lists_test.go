@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/commit/coverage"
 	"github.com/cajun-go/cajun/state"
@@ -72,7 +73,7 @@ func keysUpTo(n int) (keys []string) {
 
 func (w *world) failing() *adminv1.ListFailingMessagesResponse {
 	w.t.Helper()
-	reply, err := w.Node(w.node).Runtime().Admin().ListFailingMessages(neutral.Context(w.t), new(adminv1.ListFailingMessagesRequest))
+	reply, err := extend.Engine(w.Node(w.node)).Admin().ListFailingMessages(neutral.Context(w.t), new(adminv1.ListFailingMessagesRequest))
 	w.must(err)
 	return reply
 }
@@ -86,7 +87,7 @@ func TestHealthyListsLoadNoActor(t *testing.T) {
 		w.deploy(host(0, sleeps))
 		time.Sleep(time.Minute)
 
-		admin := w.Node(w.node).Runtime().Admin()
+		admin := extend.Engine(w.Node(w.node)).Admin()
 		got, _ := reads.of(func() {
 			w.failing()
 			_, err := admin.ListDeadLetters(neutral.Context(t), &adminv1.ListDeadLettersRequest{Count: true})
@@ -184,7 +185,7 @@ func TestFinalErrorIsNoLostAnswer(t *testing.T) {
 			return p.Step("charge", func(context.Context, string) error { return cajun.Final(errors.New("declined")) })
 		}))
 		w.start("a")
-		list, err := w.Node(w.node).Runtime().Admin().ListDeadLetters(neutral.Context(t), new(adminv1.ListDeadLettersRequest))
+		list, err := extend.Engine(w.Node(w.node)).Admin().ListDeadLetters(neutral.Context(t), new(adminv1.ListDeadLettersRequest))
 		w.must(err)
 		if dead := list.GetDeadLetters(); len(dead) != 1 || dead[0].GetMaybeExecuted() {
 			t.Errorf("the dead letters are %v", dead)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/state"
 )
 
@@ -146,7 +147,7 @@ func TestStoppedProcessesShowTheirReasons(t *testing.T) {
 		if err != nil || len(page.GetProcesses()) != 1 {
 			t.Errorf("the stopped processes are %v, %v", page, err)
 		}
-		cluster, err := w.Node(w.node).Runtime().Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+		cluster, err := extend.Engine(w.Node(w.node)).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 		if err != nil || !cluster.GetKinds()[0].GetHasProcesses() {
 			t.Errorf("the kinds are %v, %v", cluster.GetKinds(), err)
 		}

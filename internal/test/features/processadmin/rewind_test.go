@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // plan returns the request that rewinds the process of order 17, and the names of the steps that may repeat.
@@ -46,7 +47,7 @@ func (w *world) wantRefusal(step string, parts ...string) {
 func (w *world) resendAll() {
 	w.t.Helper()
 	request := &adminv1.ResendDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Kind: orders.Name}}
-	_, err := w.Node(w.node).Runtime().Admin().ResendDeadLetters(w.t.Context(), request)
+	_, err := extend.Engine(w.Node(w.node)).Admin().ResendDeadLetters(w.t.Context(), request)
 	w.must(err)
 	time.Sleep(time.Second)
 }

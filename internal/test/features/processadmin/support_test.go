@@ -15,6 +15,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
@@ -121,11 +122,11 @@ func (w *world) deploy(program ...cajun.Option) {
 func (w *world) pid(key string) cajun.Pid { return cajun.NewPid(w.Node(w.node), orders, key) }
 
 func (w *world) versions() adminv1connect.VersionServiceHandler {
-	return w.Node(w.node).Runtime().Versions()
+	return extend.Engine(w.Node(w.node)).Versions()
 }
 
 func (w *world) api() adminv1connect.ProcessServiceHandler {
-	return w.Node(w.node).Runtime().Processes()
+	return extend.Engine(w.Node(w.node)).Processes()
 }
 
 func (w *world) start(keys ...string) {
@@ -201,7 +202,7 @@ func (w *world) wantTurns(key, want string) {
 // latest returns the latest process Fulfil of an actor.
 func (w *world) latest(key string) (found *adminv1.Process) {
 	w.t.Helper()
-	actor, err := w.Node(w.node).Runtime().Admin().GetActor(neutral.Context(w.t), &adminv1.GetActorRequest{Kind: orders.Name, Key: key})
+	actor, err := extend.Engine(w.Node(w.node)).Admin().GetActor(neutral.Context(w.t), &adminv1.GetActorRequest{Kind: orders.Name, Key: key})
 	w.must(err)
 	for _, p := range actor.GetProcesses() {
 		if p.GetMethod() == "Fulfil" {
@@ -224,7 +225,7 @@ func (w *world) wantProcess(key, want string, reason ...string) {
 
 func (w *world) change(key string, to adminv1.ProcessChange) error {
 	request := &adminv1.ChangeProcessRequest{Kind: orders.Name, Key: key, Id: w.latest(key).GetId(), Change: to}
-	_, err := w.Node(w.node).Runtime().Admin().ChangeProcess(neutral.Context(w.t), request)
+	_, err := extend.Engine(w.Node(w.node)).Admin().ChangeProcess(neutral.Context(w.t), request)
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // This file has compensations that delete the actor before other compensations of the same process.
@@ -52,7 +53,7 @@ func TestDeleteInCompensationOfBranch(t *testing.T) {
 			return errors.Join(d.book(p, "flight", 0), cajun.All(p, "all", 0, func(p *process) error { p.Compensate(deleteOrder); return errBusy }))
 		})
 		d.want(t, 20*time.Second, "flight")
-		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 		if !strings.Contains(r.String(), "after First or All") {
 			t.Errorf("operators do not see the refusal in %v: %v", r, err)
 		}
@@ -102,7 +103,7 @@ func TestDeleteAfterErrorOfBranch(t *testing.T) {
 				pid := agent(c.Client(), "a")
 				wantState := func(exists bool) {
 					t.Helper()
-					r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: agents.Name, Key: pid.Key()})
+					r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: agents.Name, Key: pid.Key()})
 					if err != nil || strings.Contains(r.GetStateJson(), "isOpen") != exists {
 						t.Errorf("the state is %q, with the processes %v: %v", r.GetStateJson(), r.GetProcesses(), err)
 					}

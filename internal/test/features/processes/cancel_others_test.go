@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 )
@@ -107,7 +108,7 @@ func TestCancelReachesArchive(t *testing.T) {
 				isMended.Store(true)
 				resendAll(t, c)
 				s.want(t, 10*time.Second, map[string]int{"charged true": 1})
-				r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+				r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 				wantNoProcess(t, c, pid)
 				if err != nil || r.GetDeadLetterCount() != 0 {
 					t.Errorf("the actor counts %d dead letters: %v", r.GetDeadLetterCount(), err)

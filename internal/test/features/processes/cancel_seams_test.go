@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -271,7 +272,7 @@ func TestDeleteDuringCompensation(t *testing.T) {
 			t.Errorf("the deletion returns %v", err)
 		}
 		d.want(t, 2*time.Minute, "refund")
-		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 		if !strings.Contains(r.String(), `"charge"`) {
 			t.Errorf("operators do not see the cancelled step in %v: %v", r, err)
 		}

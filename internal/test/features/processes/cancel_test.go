@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -76,7 +77,7 @@ func (d *diary) want(t *testing.T, after time.Duration, want string) {
 
 func wantNoProcess(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) {
 	t.Helper()
-	r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+	r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 	for _, p := range r.GetProcesses() {
 		if p.GetEnded() == nil {
 			t.Errorf("a process is left: %v", p)

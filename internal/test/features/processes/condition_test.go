@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -97,7 +98,7 @@ func TestLateAnswer(t *testing.T) {
 		c.Advance(31 * day)
 		c.Add(cajun.WithPause())
 		answer(t, pid, true)
-		if _, err := c.Client().Runtime().Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil {
+		if _, err := extend.Engine(c.Client()).Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil {
 			t.Fatal(err)
 		}
 		if got := await(t, pid, "end").GetStringValue(); got != "false, false" {

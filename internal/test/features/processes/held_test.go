@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -72,7 +73,7 @@ func TestThreeStepsNeedFourCommits(t *testing.T) {
 		if store.commits.Load() != 4 {
 			t.Errorf("the process has made %d commits", store.commits.Load())
 		}
-		r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 		if err != nil || len(r.GetProcesses()) != 1 || len(r.GetProcesses()[0].GetSteps()) != 3 {
 			t.Errorf("the record of the process lacks a step: %v, %v", r.GetProcesses(), err)
 		}
@@ -190,7 +191,7 @@ func TestOperatorsSeeHeldStep(t *testing.T) {
 			return err
 		})
 		<-passed
-		r, err := c.Node(0).Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
+		r, err := extend.Engine(c.Node(0)).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 		if err != nil || len(r.GetProcesses()) != 1 || len(r.GetProcesses()[0].GetSteps()) != 1 || store.commits.Load() != 1 {
 			t.Errorf("after %d commits, the processes are %v, %v", store.commits.Load(), r.GetProcesses(), err)
 		}
@@ -218,7 +219,7 @@ func TestLongStepIsSlow(t *testing.T) {
 		})
 		for _, want := range []string{"", "2m0s"} {
 			<-ends
-			r, err := c.Node(0).Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
+			r, err := extend.Engine(c.Node(0)).Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			got := ""
 			for _, s := range r.GetSlowSteps() {
 				got += s.GetStep()
@@ -249,7 +250,7 @@ func TestDrainStoresHeldStep(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 8*time.Millisecond)
 		defer cancel()
 		last := store.last.Load()
-		engine.PartsOf(c.Node(0).Runtime()).Actors().Drain(ctx, last.Actor.Shard, last.Fence.Epoch)
+		engine.PartsOf(extend.Engine(c.Node(0))).Actors().Drain(ctx, last.Actor.Shard, last.Fence.Epoch)
 		crash(c)
 		await(t, pid, "end")
 		if outside.count("charge") != 1 {

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -19,7 +20,7 @@ import (
 // shown returns the processes of an actor as operators see them: "Status: step, step".
 func shown(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
 	t.Helper()
-	r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
+	r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +84,7 @@ func TestShown(t *testing.T) {
 		go func() { works <- false; close(fails) }()
 		<-fails
 		until(t, "the process is listed as failing", func() bool {
-			r, err := c.Client().Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
+			r, err := extend.Engine(c.Client()).Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -148,7 +149,7 @@ func TestLongHistory(t *testing.T) {
 func listedPast(t *testing.T, c *cajuntest.Cluster) (n int) {
 	t.Helper()
 	for r := (&adminv1.GetActorRequest{Kind: orders.Name, Key: "17"}); ; {
-		page, err := c.Client().Runtime().Admin().GetActor(t.Context(), r)
+		page, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), r)
 		ended := len(slices.DeleteFunc(page.GetProcesses(), func(p *adminv1.Process) bool { return p.GetEnded() == nil }))
 		n += ended
 		if err != nil || ended > 100 {
@@ -163,7 +164,7 @@ func listedPast(t *testing.T, c *cajuntest.Cluster) (n int) {
 // storesPast reports whether the store has a record of an ended process.
 func storesPast(t *testing.T, c *cajuntest.Cluster, store state.Store) bool {
 	t.Helper()
-	r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
+	r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
 	if err != nil {
 		t.Fatal(err)
 	}

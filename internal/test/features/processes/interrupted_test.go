@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
@@ -33,7 +34,7 @@ import (
 func importStep(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, action statev1.ImportStep_Action, rows ...*statev1.ImportedRow) bool {
 	t.Helper()
 	step, _ := proto.Marshal(&statev1.ImportStep{Action: action, Run: 1, Rows: rows})
-	answer, err := dispatch.Ask(t.Context(), c.Client().Runtime(), kind.Name, key, link.TaskImport, step)
+	answer, err := dispatch.Ask(t.Context(), extend.Engine(c.Client()), kind.Name, key, link.TaskImport, step)
 	result := new(statev1.ImportResult)
 	if err != nil || proto.Unmarshal(answer, result) != nil {
 		t.Fatalf("%v: %q, %v", action, answer, err)

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -66,10 +67,10 @@ func TestLargeResults(t *testing.T) {
 // wantShown checks the sizes of the request and of the first result in the timeline.
 func (l *library) wantShown(request, result int) {
 	l.Helper()
-	admin := l.Client().Runtime().Admin()
+	admin := extend.Engine(l.Client()).Admin()
 	a, err := admin.GetActor(l.Context(), &adminv1.GetActorRequest{Kind: documents.Name, Key: "a"})
 	l.must(err)
-	r, err := l.Client().Runtime().Processes().GetProcess(l.Context(), &adminv1.GetProcessRequest{Kind: documents.Name, Key: "a", Number: a.GetProcesses()[0].GetNumber()})
+	r, err := extend.Engine(l.Client()).Processes().GetProcess(l.Context(), &adminv1.GetProcessRequest{Kind: documents.Name, Key: "a", Number: a.GetProcesses()[0].GetNumber()})
 	l.must(err)
 	if int(r.GetRequest().GetSize()) != request || int(r.GetProcess().GetSteps()[0].GetResult().GetSize()) != result ||
 		r.GetRequest().GetIsCut() != (request > mib) || r.GetProcess().GetSteps()[0].GetResult().GetIsCut() != (result > mib) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -100,7 +101,7 @@ func TestMaxProcesses(t *testing.T) {
 		}, cajun.WithProcessReplay(false))
 		dead := letter(t, c)
 		count := func() (n int) {
-			r, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
+			r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
 			if err != nil {
 				t.Fatal(err)
 			}

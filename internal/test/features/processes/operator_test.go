@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -22,7 +23,7 @@ import (
 // change changes the first process of order 17 with this status for an operator.
 func change(t *testing.T, c *cajuntest.Cluster, status adminv1.Process_Status, to adminv1.ProcessChange) error {
 	t.Helper()
-	admin := c.Client().Runtime().Admin()
+	admin := extend.Engine(c.Client()).Admin()
 	var id uint64
 	until(t, "a process with the status "+status.String(), func() bool {
 		r, err := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
@@ -174,7 +175,7 @@ func TestSlowStep(t *testing.T) {
 		defer close(end)
 		until(t, "both steps run", func() bool { return strings.Contains(shown(t, c, pid), "night…, charge…") })
 		slow := func() []*adminv1.SlowStep {
-			r, err := c.Client().Runtime().Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
+			r, err := extend.Engine(c.Client()).Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -183,7 +184,7 @@ func TestSlowStep(t *testing.T) {
 		if all := slow(); len(all) > 0 {
 			t.Errorf("after less than a minute, the slow steps are %v", all)
 		}
-		clock := engine.PartsOf(c.Node(c.Owner(pid)).Runtime()).Actors().Clock
+		clock := engine.PartsOf(extend.Engine(c.Node(c.Owner(pid)))).Actors().Clock
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(2*time.Minute)); err != nil {
 			t.Fatal(err)
 		}

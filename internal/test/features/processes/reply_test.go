@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
@@ -124,7 +125,7 @@ func TestEachEndIsAnswered(t *testing.T) {
 	long := func(p *process, _ int64) (int64, error) { p.Sleep("long", day); return 0, nil }
 	operator := func(to adminv1.ProcessChange) func(context.Context, *cajuntest.Cluster) error {
 		return func(ctx context.Context, c *cajuntest.Cluster) error {
-			admin := c.Client().Runtime().Admin()
+			admin := extend.Engine(c.Client()).Admin()
 			r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "child"})
 			if err == nil {
 				_, err = admin.ChangeProcess(ctx, &adminv1.ChangeProcessRequest{Kind: agents.Name, Key: "child", Id: r.GetProcesses()[0].GetId(), Change: to})
@@ -385,7 +386,7 @@ func TestCallOfProcessInStep(t *testing.T) {
 func TestEndOfParentCancelsChild(t *testing.T) {
 	for name, end := range map[string]func(context.Context, *cajuntest.Cluster) error{
 		"operator": func(ctx context.Context, c *cajuntest.Cluster) error {
-			admin := c.Client().Runtime().Admin()
+			admin := extend.Engine(c.Client()).Admin()
 			r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "parent"})
 			if err == nil {
 				_, err = admin.ChangeProcess(ctx, &adminv1.ChangeProcessRequest{Kind: agents.Name, Key: "parent", Id: r.GetProcesses()[0].GetId(),

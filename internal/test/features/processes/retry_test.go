@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
@@ -73,7 +74,7 @@ func TestPauseBelongsToItsStep(t *testing.T) {
 		if reason := failure(t, c, pid); reason != "tool: 429" {
 			t.Errorf("while the others go on, operators see the failure %q", reason)
 		}
-		shown, err := c.Client().Runtime().Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
+		shown, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
 		if err != nil || time.Until(shown.GetProcesses()[0].GetNextRun().AsTime()).Round(time.Minute) != time.Hour {
 			t.Errorf("operators see the processes %v (error %v)", shown.GetProcesses(), err)
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -249,7 +250,7 @@ func failure(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
 // failureIn is failure for an actor of any kind.
 func failureIn(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string) string {
 	t.Helper()
-	r, _ := c.Client().Runtime().Admin().GetActor(neutral.Context(t), &adminv1.GetActorRequest{Kind: kind.Name, Key: key})
+	r, _ := extend.Engine(c.Client()).Admin().GetActor(neutral.Context(t), &adminv1.GetActorRequest{Kind: kind.Name, Key: key})
 	for _, p := range r.GetProcesses() { // none while its owner is away
 		if p.GetError() != "" {
 			return p.GetError()

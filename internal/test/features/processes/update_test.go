@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -54,7 +55,7 @@ func TestPause(t *testing.T) {
 			t.Fatal("the process runs during the pause")
 		case <-time.After(300 * time.Millisecond):
 		}
-		if _, err := node.Runtime().Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil {
+		if _, err := extend.Engine(node).Admin().ResumeCluster(t.Context(), new(adminv1.ResumeClusterRequest)); err != nil {
 			t.Fatal(err)
 		}
 		await(t, pid, "end")

@@ -15,6 +15,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -120,7 +121,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 	until(t, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })
 	c.Kill(0) // without a restart, because the moves after it would end runs
 	began = time.Now()
-	clock := engine.PartsOf(c.Node(1).Runtime()).Actors().Clock
+	clock := engine.PartsOf(extend.Engine(c.Node(1))).Actors().Clock
 	if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(31*day)); err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
@@ -36,7 +37,7 @@ func TestPreviewOfCancel(t *testing.T) {
 				w.send(w.worker.Parallel, 1)
 				wantStarted(1)
 				node := w.Node(0)
-				api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
+				api := approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
 				r := &adminv1.CallActorRequest{Kind: queuesv1cajun.WorkerKind, Key: caller, Method: "Run", RequestJson: "{}"}
 				shown, err := api.CallActor(w.t.Context(), r)
 				w.check(err)
@@ -72,7 +73,7 @@ func TestPreviewOfCancelWithKey(t *testing.T) {
 			promisesv1cajun.CellProcesses[*canceller]
 		}
 		node := neutral.Start(t, 1, promisesv1cajun.HostCell(spawn, unused)).Node(0)
-		api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
+		api := approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
 		for _, caller := range []string{"a", "other"} {
 			shown, err := api.CallActor(t.Context(), &adminv1.CallActorRequest{Kind: promisesv1cajun.CellKind, Key: caller, Method: "Do", RequestJson: "{}"})
 			if !strings.Contains(shown.GetEffect().GetText(), `Cell/a with the idempotency key "question 7"`) {

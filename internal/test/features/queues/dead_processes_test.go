@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -41,7 +42,7 @@ func TestDeadProcessesStopNoQueue(t *testing.T) {
 				w.wantDone(load.dead + 1)
 				letters := w.deadLetters()
 				w.check(w.client.Discard(w.t.Context(), letters[0]))
-				_, err := w.client.Runtime().Admin().ChangeProcess(w.t.Context(), &adminv1.ChangeProcessRequest{Kind: letters[1].Kind, Key: "w",
+				_, err := extend.Engine(w.client).Admin().ChangeProcess(w.t.Context(), &adminv1.ChangeProcessRequest{Kind: letters[1].Kind, Key: "w",
 					Id: letters[1].ID, Change: adminv1.ProcessChange_PROCESS_CHANGE_RETRY})
 				w.check(err)
 				for _, letter := range letters[2:] {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -43,7 +44,7 @@ func (s *inflated) readRows(ctx context.Context, q state.RowQuery, next statetes
 // wantNoDeletion checks that neither a handler nor an operator deletes the worker.
 func (w world) wantNoDeletion() {
 	w.t.Helper()
-	_, ofOperator := w.Node(0).Runtime().Admin().DeleteActor(w.t.Context(), &adminv1.DeleteActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"})
+	_, ofOperator := extend.Engine(w.Node(0)).Admin().DeleteActor(w.t.Context(), &adminv1.DeleteActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"})
 	for _, err := range []error{ofOperator, w.handle("w", deleteWorker)} {
 		if connect.CodeOf(err) != connect.CodeFailedPrecondition || !strings.Contains(err.Error(), "can remove only 500000") {
 			w.t.Fatalf("the deletion has the error %v", err)

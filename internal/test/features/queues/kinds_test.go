@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 )
@@ -98,7 +99,7 @@ func TestPauseOfClusterHoldsQueues(t *testing.T) {
 		if w.status(w.worker.Strict).Length != 100 {
 			w.t.Fatalf("the status: %+v", w.status(w.worker.Strict))
 		}
-		_, err := w.Node(0).Runtime().Admin().ResumeCluster(w.t.Context(), new(adminv1.ResumeClusterRequest))
+		_, err := extend.Engine(w.Node(0)).Admin().ResumeCluster(w.t.Context(), new(adminv1.ResumeClusterRequest))
 		w.check(err)
 		<-time.After(time.Minute)
 		w.wantDoneInAnyOrder(span(1, 101)...)

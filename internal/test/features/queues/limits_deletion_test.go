@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 func TestDeletionRemovesLimits(t *testing.T) {
@@ -21,7 +22,7 @@ func TestDeletionRemovesLimits(t *testing.T) {
 			})
 		},
 		"operator": func(s *site) {
-			_, err := s.Node(s.node).Runtime().Admin().DeleteActor(s.t.Context(), &adminv1.DeleteActorRequest{Kind: s.kind.Name, Key: "w"})
+			_, err := extend.Engine(s.Node(s.node)).Admin().DeleteActor(s.t.Context(), &adminv1.DeleteActorRequest{Kind: s.kind.Name, Key: "w"})
 			s.check(err)
 		},
 		"ttl": func(s *site) { s.Advance(12 * day) },

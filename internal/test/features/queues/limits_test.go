@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
@@ -265,7 +266,7 @@ func TestPreviewOfLimits(t *testing.T) {
 	inWorld(t, func(w world) {
 		w.wantDone() // now it has an owner
 		node := w.Node(1 - w.Owner(w.worker))
-		api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
+		api := approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
 		w.Change(func(c *queues.Code) { c.Handler = setting(parallel, limits{Rate: 7, Per: time.Minute}) })
 		r := &adminv1.CallActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w", Method: "Run", RequestJson: "{}"}
 		shown, err := api.CallActor(w.t.Context(), r)

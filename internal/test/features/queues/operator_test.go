@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/admin/homeclient"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/effect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
@@ -31,8 +32,8 @@ func TestPreviewOfElement(t *testing.T) {
 	inWorld(t, func(w world) {
 		ctx := w.t.Context()
 		node := w.Node(0)
-		api := approval.Admin{AdminServiceHandler: node.Runtime().Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
-		kind, err := node.Runtime().Kind(ctx, queuesv1cajun.WorkerKind)
+		api := approval.Admin{AdminServiceHandler: extend.Engine(node).Admin(), Node: node, Operator: func(context.Context) string { return "olga" }}
+		kind, err := extend.Engine(node).Kind(ctx, queuesv1cajun.WorkerKind)
 		w.check(err)
 		for name, m := range map[string]struct {
 			send method
@@ -58,7 +59,7 @@ func TestPreviewOfElement(t *testing.T) {
 
 			proposal := effect.Proposal{Kind: kind, Key: "w", Principal: "agent", Name: "tool", Request: job(102)}
 			proposal.Method, _ = kind.Method(name)
-			preview, err := engine.PartsOf(node.Runtime()).Effects().Try(ctx, proposal)
+			preview, err := engine.PartsOf(extend.Engine(node)).Effects().Try(ctx, proposal)
 			w.check(err)
 			id, err := approval.Ask(ctx, node, proposal, preview)
 			w.check(err)
@@ -157,7 +158,7 @@ func TestQueuesOfHome(t *testing.T) {
 		if shown.GetKinds()[0].GetActors() != 0 || len(w.Runs("Strict")) != 1 {
 			t.Errorf("after the deletion, the home has %v, and the runs are %v", shown, w.Runs("Strict"))
 		}
-		left, err := w.Node(0).Runtime().Queues().ListQueues(t.Context(), new(adminv1.ListQueuesRequest))
+		left, err := extend.Engine(w.Node(0)).Queues().ListQueues(t.Context(), new(adminv1.ListQueuesRequest))
 		w.check(err)
 		if len(left.GetQueues()) != 1 || left.GetQueues()[0].GetKey() != "other/1" {
 			t.Errorf("after the deletion, the queues are %v", left)
@@ -179,7 +180,7 @@ func TestUrgentQueues(t *testing.T) {
 			w.Advance(time.Hour)
 		}
 		for crashes := range 2 {
-			list, err := w.client.Runtime().Queues().ListQueues(w.t.Context(), &adminv1.ListQueuesRequest{Limit: 3})
+			list, err := extend.Engine(w.client).Queues().ListQueues(w.t.Context(), &adminv1.ListQueuesRequest{Limit: 3})
 			w.check(err)
 			keys := ""
 			totals := list.GetTotals()

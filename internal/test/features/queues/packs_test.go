@@ -17,6 +17,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
 	"github.com/cajun-go/cajun/internal/cluster/storedwork"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
@@ -138,7 +139,7 @@ func (w packedWorld) finish(attempts int) {
 func (w packedWorld) processes() []*adminv1.Process {
 	w.t.Helper()
 	r := &adminv1.ListProcessesRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"}
-	list, err := w.Node(0).Runtime().Processes().ListProcesses(w.t.Context(), r)
+	list, err := extend.Engine(w.Node(0)).Processes().ListProcesses(w.t.Context(), r)
 	w.check(err)
 	return list.GetProcesses()
 }
@@ -208,7 +209,7 @@ func TestReadersSeePackedJobs(t *testing.T) {
 		}
 		for _, p := range all {
 			r := &adminv1.GetProcessRequest{Kind: queuesv1cajun.WorkerKind, Key: "w", Number: p.GetNumber()}
-			shown, err := w.Node(0).Runtime().Processes().GetProcess(ctx, r)
+			shown, err := extend.Engine(w.Node(0)).Processes().GetProcess(ctx, r)
 			if err != nil || !strings.Contains(shown.String(), `"job"`) {
 				w.t.Errorf("the process lacks its step: %v, %v", shown, err)
 			}
@@ -220,7 +221,7 @@ func TestReadersSeePackedJobs(t *testing.T) {
 		}
 
 		target := storedwork.Target{Kind: queuesv1cajun.WorkerKind, Part: declared.Requests("Wide")}
-		counts, err := storedwork.Count(ctx, w.store, engine.PartsOf(w.Node(0).Runtime()).Shards(), []storedwork.Target{target})
+		counts, err := storedwork.Count(ctx, w.store, engine.PartsOf(extend.Engine(w.Node(0))).Shards(), []storedwork.Target{target})
 		if err != nil || len(counts) != 1 || counts[0].GetProcesses() != youngJobs {
 			w.t.Errorf("the stored work is %v: %v", counts, err)
 		}

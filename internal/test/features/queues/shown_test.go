@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/queues"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 )
@@ -20,7 +21,7 @@ import (
 // shown returns what an operator sees of the worker.
 func (w world) shown() *adminv1.GetActorResponse {
 	w.t.Helper()
-	actor, err := w.Node(0).Runtime().Admin().GetActor(w.t.Context(), &adminv1.GetActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"})
+	actor, err := extend.Engine(w.Node(0)).Admin().GetActor(w.t.Context(), &adminv1.GetActorRequest{Kind: queuesv1cajun.WorkerKind, Key: "w"})
 	w.check(err)
 	return actor
 }
@@ -36,7 +37,7 @@ func (w world) clearOfShown(method string) *adminv1.ChangeQueueRequest {
 
 func (w world) wantDeleted(r *adminv1.ChangeQueueRequest, want int64) {
 	w.t.Helper()
-	reply, err := w.Node(1).Runtime().Queues().ChangeQueue(w.t.Context(), r)
+	reply, err := extend.Engine(w.Node(1)).Queues().ChangeQueue(w.t.Context(), r)
 	if err != nil || reply.GetDeleted() != uint64(want) {
 		w.t.Fatalf("the clear has deleted %d elements, want %d: %v", reply.GetDeleted(), want, err)
 	}
@@ -90,7 +91,7 @@ func TestTimerChangesOnlyAsShown(t *testing.T) {
 		due := w.shown().GetTimers()[0].GetDue()
 		change := func(r *adminv1.ChangeTimerRequest) error {
 			r.Kind, r.Key, r.Name = queuesv1cajun.WorkerKind, "w", "t"
-			_, err := w.Node(0).Runtime().Admin().ChangeTimer(w.t.Context(), r)
+			_, err := extend.Engine(w.Node(0)).Admin().ChangeTimer(w.t.Context(), r)
 			return err
 		}
 
@@ -115,7 +116,7 @@ func TestTimerChangesOnlyAsShown(t *testing.T) {
 
 func TestDiscardKeepsLaterDeadLetters(t *testing.T) {
 	inWorld(t, func(w world) {
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		w.failing(cajun.Final(errAway), 1, 2)
 		w.send(w.worker.Parallel, 1)
 		w.Advance(time.Second)
@@ -150,7 +151,7 @@ func TestHangingAttempt(t *testing.T) {
 		defer close(answered)
 		w.send(w.worker.Parallel, 1)
 		time.Sleep(5 * time.Second)
-		admin := w.Node(0).Runtime().Admin()
+		admin := extend.Engine(w.Node(0)).Admin()
 		actor := w.shown()
 
 		_, err := admin.ChangeProcess(w.t.Context(), &adminv1.ChangeProcessRequest{Kind: queuesv1cajun.WorkerKind, Key: "w",

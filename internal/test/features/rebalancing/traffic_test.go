@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/features/colocation"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -116,7 +117,7 @@ func TestBusiestHomes(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := neutral.Start(t, 1, colocation.Host())
 		list := func() []*adminv1.BusyHome {
-			status, err := c.Node(0).Runtime().Admin().GetCluster(neutral.Context(t), new(adminv1.GetClusterRequest))
+			status, err := extend.Engine(c.Node(0)).Admin().GetCluster(neutral.Context(t), new(adminv1.GetClusterRequest))
 			if err != nil {
 				t.Fatal(err)
 			}

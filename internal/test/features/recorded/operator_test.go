@@ -5,6 +5,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 )
 
@@ -39,7 +40,7 @@ func (w *world) changeProcess(key string, change adminv1.ProcessChange) {
 
 func (w *world) changeQueue(key, method string, change adminv1.QueueChange) {
 	w.step(change.String(), func() error {
-		return errOf(w.Node(w.node).Runtime().Queues().ChangeQueue(w.ctx,
+		return errOf(extend.Engine(w.Node(w.node)).Queues().ChangeQueue(w.ctx,
 			&adminv1.ChangeQueueRequest{Kind: cells, Key: key, Method: method, Change: change, AllowNew: true}))
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
@@ -80,7 +81,7 @@ func (w *world) hosts(p program) cajun.Option {
 		promisesv1cajun.HostCell(func(self *cajun.Self, s *promisesv1.CellState) (*audited, error) {
 			return &audited{cell: &cell{Self: self, w: w, p: &p, value: &s.Last}}, nil
 		}, noProcesses{}),
-		cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		extend.WithConfig(func(c *engine.Config) error {
 			host := &c.Hosts[len(c.Hosts)-1]
 			host.Kind = new(*host.Kind)
 			host.Kind.TTL = p.ttl

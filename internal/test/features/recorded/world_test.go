@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
@@ -57,7 +58,7 @@ func record(t *testing.T, precision time.Duration, p program, scenario func(*wor
 		w.store = &store{memory: memory, w: w}
 		w.Cluster = cajuntest.Start(t, 0, cajun.WithState(w.store.wrap(memory)), cajun.WithRowCache(1), cajun.WithProcessReplay(false),
 			cajun.WithLogger(slog.New(slog.DiscardHandler)),
-			cajun.WithRuntimeConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
+			extend.WithConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
 		w.start()
 		w.text.zero = w.Now().Truncate(time.Minute)
 		scenario(w)
@@ -96,7 +97,7 @@ func compare(t *testing.T, file, got string) {
 // start starts a node with the present program.
 func (w *world) start() {
 	w.node = w.Add(w.hosts(w.program))
-	w.admin = w.Node(w.node).Runtime().Admin()
+	w.admin = extend.Engine(w.Node(w.node)).Admin()
 	w.text.sessions = append(w.text.sessions, w.Node(w.node).ID(), fmt.Sprint("node", w.node))
 }
 

@@ -16,13 +16,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // asInProduction takes back that cajuntest compares the state after each read.
 func asInProduction() cajun.Option {
-	return cajun.WithRuntimeConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil })
+	return extend.WithConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil })
 }
 
 // book is the log of a cluster.
@@ -82,7 +83,7 @@ func TestChangeOfReadIsNeverStored(t *testing.T) {
 		},
 		"passivation": func(_ context.Context, s *shop) { time.Sleep(5 * time.Minute) },
 		"deletion": func(ctx context.Context, s *shop) {
-			if _, err := s.Client().Runtime().Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: s.kind.Name, Key: "a"}); err != nil {
+			if _, err := extend.Engine(s.Client()).Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: s.kind.Name, Key: "a"}); err != nil {
 				s.t.Error(err)
 			}
 		},

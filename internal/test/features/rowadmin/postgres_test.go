@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
@@ -33,7 +34,7 @@ func TestPersonInRows(t *testing.T) {
 	t.Cleanup(func() { store.Close() })
 	c := new(rowadmin.Club)
 	node := neutral.Start(t, 1, c.Host(), cajun.WithState(store)).Node(0)
-	admin := node.Runtime().Admin()
+	admin := extend.Engine(node).Admin()
 	write := func(ctx context.Context, r *rowadmin.Room) (err error) {
 		for i := range int64(300) {
 			err = errors.Join(err, r.Written.Put(ctx, &clubv1.Written{Author: person, AtNumber: i}))
@@ -51,7 +52,7 @@ func TestPersonInRows(t *testing.T) {
 	if _, err := admin.DeleteActor(neutral.Context(t), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "own"}); err != nil {
 		t.Fatal(err)
 	}
-	page, err := node.Runtime().Collections().ReadRows(neutral.Context(t), &adminv1.ReadRowsRequest{Kind: clubv1cajun.RoomKind, Key: "go", Collection: "written"})
+	page, err := extend.Engine(node).Collections().ReadRows(neutral.Context(t), &adminv1.ReadRowsRequest{Kind: clubv1cajun.RoomKind, Key: "go", Collection: "written"})
 	if len(page.GetRows()) != 1 {
 		t.Errorf("the operator sees %d rows, error %v", len(page.GetRows()), err)
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -122,7 +123,7 @@ func TestSlowStepsAreListed(t *testing.T) {
 			})
 		})
 		time.Sleep(2 * time.Minute)
-		reply, err := s.Client().Runtime().Admin().ListFailingMessages(s.t.Context(), new(adminv1.ListFailingMessagesRequest))
+		reply, err := extend.Engine(s.Client()).Admin().ListFailingMessages(s.t.Context(), new(adminv1.ListFailingMessagesRequest))
 		s.must(err)
 		if slow := reply.GetSlowSteps(); len(slow) != 1 || slow[0].GetStep() != "slow" {
 			s.t.Errorf("the slow steps are %v", slow)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // resend resends the only dead letter.
@@ -29,7 +30,7 @@ func (s *shop) resend() error {
 func (s *shop) resendAll(inPages bool) (pages int, _ error) {
 	request := &adminv1.ResendDeadLettersRequest{Selection: &adminv1.DeadLetterSelection{Kind: orders.Name}, InPages: inPages}
 	for {
-		reply, err := s.Client().Runtime().Admin().ResendDeadLetters(s.t.Context(), request)
+		reply, err := extend.Engine(s.Client()).Admin().ResendDeadLetters(s.t.Context(), request)
 		pages++
 		request.PageToken = reply.GetNextPageToken()
 		if err != nil || request.PageToken == "" {
@@ -160,7 +161,7 @@ func TestResendBesideUndoneLoserIsRefused(t *testing.T) {
 
 		request := &adminv1.ChangeProcessRequest{Kind: orders.Name, Key: "a", Id: s.wantOpen(true).GetId(),
 			Change: adminv1.ProcessChange_PROCESS_CHANGE_COMPENSATE}
-		_, err := s.Client().Runtime().Admin().ChangeProcess(s.t.Context(), request)
+		_, err := extend.Engine(s.Client()).Admin().ChangeProcess(s.t.Context(), request)
 		s.must(err)
 		s.wantEnded(time.Minute, "rival, undo rival")
 		s.start("")

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
@@ -262,7 +263,7 @@ func parallel(p *process, n int, f func(p *process, name string) error) error {
 // processes returns those of the order that have not ended.
 func (s *shop) processes() (open []*adminv1.Process) {
 	s.t.Helper()
-	reply, err := s.Client().Runtime().Admin().GetActor(neutral.Context(s.t), &adminv1.GetActorRequest{Kind: orders.Name, Key: "a"})
+	reply, err := extend.Engine(s.Client()).Admin().GetActor(neutral.Context(s.t), &adminv1.GetActorRequest{Kind: orders.Name, Key: "a"})
 	s.must(err)
 	for _, p := range reply.GetProcesses() {
 		if p.GetEnded() == nil {

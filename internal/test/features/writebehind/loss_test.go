@@ -12,6 +12,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -229,7 +230,7 @@ func TestEvictionLosesNothing(t *testing.T) {
 			w.Fatal("the actor was not evicted")
 		}
 		w.wantStored("a", 1)
-	}, cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	}, extend.WithConfig(func(c *engine.Config) error {
 		c.Gauge = h
 		return nil
 	}))

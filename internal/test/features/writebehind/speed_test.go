@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -257,7 +258,7 @@ func TestWorkflowDoesNotWaitForLaterBatch(t *testing.T) {
 func TestLargeStateCommitsOncePerSecond(t *testing.T) {
 	for name, option := range map[string]cajun.Option{
 		"without a memory limit": cajun.Options(),
-		"with a memory limit": cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		"with a memory limit": extend.WithConfig(func(c *engine.Config) error {
 			c.Gauge = new(heap)
 			return nil
 		}),

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	roomsv1 "github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1/roomsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -150,7 +151,7 @@ func inWorld(t *testing.T, nodes int, test func(*world), opts ...cajun.Option) {
 		spawn := func(self *cajun.Self, s *roomsv1.RoomState) (*room, error) {
 			return &room{w: w, self: self, state: s, rows: roomsv1cajun.NewRoomCollections(self)}, nil
 		}
-		runsOnce := cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		runsOnce := extend.WithConfig(func(c *engine.Config) error {
 			c.HandlerReplay = nil
 			return nil
 		})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 )
@@ -82,7 +83,7 @@ func FillClerks(ctx context.Context, node *cajun.Node) error {
 		timer(1, cajun.Timer{Name: "nightly", Cron: "0 2 * * *", Zone: "Asia/Tokyo"}),
 		timer(2, cajun.Timer{Name: "paused", Cron: "0 1 * * *", Zone: "Asia/Tokyo"}),
 		timer(3, cajun.Timer{Name: "dated", At: time.Now().Add(longAfter)}),
-		failure(node.Runtime().Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{Kind: keepv1cajun.ClerkKind, Key: "timed",
+		failure(extend.Engine(node).Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{Kind: keepv1cajun.ClerkKind, Key: "timed",
 			Name: "paused", Change: adminv1.TimerChange_TIMER_CHANGE_PAUSE})),
 		failure(pid("ended").Approve(ctx, &keepv1.GetRequest{})),
 		pid("ended").Order(ctx, &keepv1.AddRequest{N: 3}),
@@ -96,7 +97,7 @@ func FillClerks(ctx context.Context, node *cajun.Node) error {
 		"ended": adminv1.Process_STATUS_ENDED, "waiting": adminv1.Process_STATUS_WAITING, "failed": adminv1.Process_STATUS_DEAD,
 	} {
 		for {
-			shown, err := node.Runtime().Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: keepv1cajun.ClerkKind, Key: key})
+			shown, err := extend.Engine(node).Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: keepv1cajun.ClerkKind, Key: key})
 			if err != nil {
 				return err
 			}

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/forum"
 	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
@@ -183,7 +184,7 @@ func (f reopened) checkSendAll() {
 
 func (f reopened) checkHistory() {
 	read := func(key, field string) (entries []string) {
-		page, err := f.node.Runtime().Collections().ReadHistory(f.Context(),
+		page, err := extend.Engine(f.node).Collections().ReadHistory(f.Context(),
 			&adminv1.ReadHistoryRequest{Kind: forumv1cajun.BoardKind, Key: key, Field: field})
 		f.must(err)
 		for _, e := range page.GetEntries() {
@@ -206,7 +207,7 @@ func (f reopened) checkHistory() {
 
 // checkTTL checks that the rows of the release expire.
 func (f reopened) checkTTL() {
-	clock := engine.PartsOf(f.node.Runtime()).Actors().Clock
+	clock := engine.PartsOf(extend.Engine(f.node)).Actors().Clock
 	f.must(clock.AdvanceTo(f.Context(), clock.Now()+int64(30*time.Hour)))
 	waitFor(f.T, func() error {
 		s, err := f.board(blocked).Summarize(f.Context(), new(emptypb.Empty))

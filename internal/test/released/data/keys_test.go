@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
+	"github.com/cajun-go/cajun/internal/extend"
 	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1/keepv1cajun"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -59,7 +60,7 @@ func keyAmongMany(t *testing.T) {
 	if n := keys(); n != journal.FirstRows+1 {
 		t.Fatalf("the store has %d keys", n)
 	}
-	clock := engine.PartsOf(node.Runtime()).Actors().Clock
+	clock := engine.PartsOf(extend.Engine(node)).Actors().Clock
 	if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(27*time.Hour)); err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/released/travel"
 	travelv1 "github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
@@ -90,7 +91,7 @@ func (t trips) awaitLog(key string, want ...string) error {
 // number of the steps of its process, unless that has ended.
 func (t trips) awaitProcesses(key, want string) error {
 	return await(t.ctx, func() error {
-		shown, err := t.node.Runtime().Admin().GetActor(t.ctx, &adminv1.GetActorRequest{Kind: travelv1cajun.TripKind, Key: key})
+		shown, err := extend.Engine(t.node).Admin().GetActor(t.ctx, &adminv1.GetActorRequest{Kind: travelv1cajun.TripKind, Key: key})
 		if err != nil {
 			return err
 		}

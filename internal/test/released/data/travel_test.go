@@ -14,6 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/travel"
 	travelv1 "github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1"
@@ -112,7 +113,7 @@ func (f reopenedTrips) checkLimits() {
 
 // checkErasure checks that the erased values stay erased, and that the others are still there.
 func (f reopenedTrips) checkErasure() {
-	page, err := f.node.Runtime().Collections().ReadHistory(f.Context(), &adminv1.ReadHistoryRequest{Kind: travelv1cajun.TripKind, Key: forgotten})
+	page, err := extend.Engine(f.node).Collections().ReadHistory(f.Context(), &adminv1.ReadHistoryRequest{Kind: travelv1cajun.TripKind, Key: forgotten})
 	f.must(err)
 
 	var entries []string

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/released/workshop"
 	workshopv1 "github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1"
 	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
@@ -91,7 +92,7 @@ func (b bench) progress() (progress, error) {
 		return progress{}, err
 	}
 
-	shown, err := b.node.Runtime().Admin().GetActor(b.ctx, &adminv1.GetActorRequest{Kind: workshopv1cajun.BenchKind, Key: b.key})
+	shown, err := extend.Engine(b.node).Admin().GetActor(b.ctx, &adminv1.GetActorRequest{Kind: workshopv1cajun.BenchKind, Key: b.key})
 	if err != nil {
 		return progress{}, err
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/cajunetcd"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/workshop"
 	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
@@ -113,7 +114,7 @@ func TestWorkshopStopsUntilAdapted(t *testing.T) {
 
 // checkStop returns an error unless the conversion of the bench's workflow has stopped for a reason, and before any step.
 func (b bench) checkStop(reason string) error {
-	shown, err := b.node.Runtime().Admin().GetActor(b.ctx, &adminv1.GetActorRequest{Kind: workshopv1cajun.BenchKind, Key: b.key})
+	shown, err := extend.Engine(b.node).Admin().GetActor(b.ctx, &adminv1.GetActorRequest{Kind: workshopv1cajun.BenchKind, Key: b.key})
 	if err != nil {
 		return err
 	}

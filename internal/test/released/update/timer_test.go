@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	bankv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1"
 	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/bank/v1/bankv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -42,7 +43,7 @@ func calendarTimers(t *testing.T, released string) {
 	}
 	change := &adminv1.ChangeTimerRequest{Kind: bankv1cajun.AccountKind, Key: "paused", Name: "t",
 		Change: adminv1.TimerChange_TIMER_CHANGE_PAUSE}
-	if r, err := client.Runtime().Admin().ChangeTimer(ctx, change); err != nil || !r.GetFound() {
+	if r, err := extend.Engine(client).Admin().ChangeTimer(ctx, change); err != nil || !r.GetFound() {
 		t.Fatalf("the timer is not paused: %v, %v", r, err)
 	}
 	old = s.launch(released, "old again")
@@ -56,7 +57,7 @@ func calendarTimers(t *testing.T, released string) {
 	}
 	beforePause := calls(paused) // a minute may have begun before the pause
 	before := calls(minutely)
-	clock := engine.PartsOf(client.Runtime()).Actors().Clock
+	clock := engine.PartsOf(extend.Engine(client)).Actors().Clock
 	if err := clock.AdvanceTo(ctx, clock.Now()+int64(time.Minute)); err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +66,7 @@ func calendarTimers(t *testing.T, released string) {
 			t.Fatal("the released node has not made the call of the timer")
 		}
 	}
-	shown, err := client.Runtime().Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: bankv1cajun.AccountKind, Key: "minutely"})
+	shown, err := extend.Engine(client).Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: bankv1cajun.AccountKind, Key: "minutely"})
 	if err != nil || len(shown.GetTimers()) != 1 || shown.GetTimers()[0].GetDue().AsTime().Second() != 0 {
 		t.Errorf("the released node has lost the due times of the timer: %v, %v", shown, err)
 	}

@@ -18,6 +18,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/update/courier/errand"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -328,7 +329,7 @@ func (c *errands) signal(key string) {
 // open returns the processes of an actor that have not ended.
 func (c *errands) open(key string) []*adminv1.Process {
 	c.t.Helper()
-	reply, err := c.client.Runtime().Admin().GetActor(c.t.Context(), &adminv1.GetActorRequest{Kind: c.Kind.Name, Key: key})
+	reply, err := extend.Engine(c.client).Admin().GetActor(c.t.Context(), &adminv1.GetActorRequest{Kind: c.Kind.Name, Key: key})
 	c.must(err)
 	return slices.DeleteFunc(reply.GetProcesses(), func(p *adminv1.Process) bool { return p.GetEnded() != nil })
 }
@@ -355,7 +356,7 @@ func (c *errands) describeAfterFailure(key string) {
 
 func (c *errands) advance(d time.Duration) {
 	c.t.Helper()
-	clock := engine.PartsOf(c.client.Runtime()).Actors().Clock
+	clock := engine.PartsOf(extend.Engine(c.client)).Actors().Clock
 	c.must(clock.AdvanceTo(c.t.Context(), clock.Now()+int64(d)))
 }
 

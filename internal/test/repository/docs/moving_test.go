@@ -94,7 +94,7 @@ func TestMove(t *testing.T) {
 	c.Kill(0)
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	indexes := engine.PartsOf(c.Client().Runtime()).Indexes()
+	indexes := engine.PartsOf(engine.NodeOf((*engine.Handle)(c.Client()))).Indexes()
 	if _, err := indexes.Request(ctx, bankv1cajun.AccountKind, false); err != nil {
 		t.Fatal(err)
 	}

@@ -70,23 +70,24 @@ var groups = []group{
 
 	// What programs import.
 	{"cajun", []string{front}, []string{"engine", "view", "dispatch", "actor", "task", "call", "cluster", "commit", "link", "metadata", "state"}},
-	{"stores", []string{"cajunetcd", "cajunlocal", "cajunpg"}, []string{"cajun", "engine", "actor", "clients", "metadata", "state"}},
+	{"extend", []string{"internal/extend"}, []string{"cajun", "engine", "view", "actor"}},
+	{"stores", []string{"cajunetcd", "cajunlocal", "cajunpg"}, []string{"extend", "cajun", "engine", "actor", "clients", "metadata", "state"}},
 	{"faults", []string{"internal/simulation/faults"}, []string{"cajun", "link", "metadata", "state", "test basics"}},
-	{"simulation", []string{"internal/simulation"}, []string{"faults", "cajun", "engine", "actor", "task", "call", "commit", "link", "metadata", "state", "test basics"}},
-	{"processcheck", []string{"processcheck"}, []string{"cajun", "engine", "actor", "task", "call", "state"}},
-	{"cajuntest", []string{"cajuntest"}, []string{"processcheck", "simulation", "cajun", "engine", "actor", "task", "commit", "link", "metadata", "state"}},
+	{"simulation", []string{"internal/simulation"}, []string{"extend", "faults", "cajun", "engine", "actor", "task", "call", "commit", "link", "metadata", "state", "test basics"}},
+	{"processcheck", []string{"processcheck"}, []string{"extend", "cajun", "engine", "actor", "task", "call", "state"}},
+	{"cajuntest", []string{"cajuntest"}, []string{"extend", "processcheck", "simulation", "cajun", "engine", "actor", "task", "commit", "link", "metadata", "state"}},
 	{"cajunpgtest", []string{"cajunpg/cajunpgtest"}, []string{"cajuntest", "stores", "cajun", "clients", "test basics"}},
-	{"gateway", []string{"gateway"}, []string{"cajun", "engine", "view", "dispatch", "call"}},
-	{"approval", []string{"internal/approval"}, []string{"cajun", "engine", "view", "call", "state"}},
-	{"mcp", []string{"mcp"}, []string{"approval", "gateway", "cajun", "engine", "view"}},
-	{"console", []string{"console"}, []string{"approval", "cajun", "engine", "view", "call"}},
-	{"bulk", []string{"bulk"}, []string{"bulk files", "cajun", "engine", "view", "dispatch", "actor", "state"}},
+	{"gateway", []string{"gateway"}, []string{"extend", "cajun", "engine", "view", "dispatch", "call"}},
+	{"approval", []string{"internal/approval"}, []string{"extend", "cajun", "engine", "view", "call", "state"}},
+	{"mcp", []string{"mcp"}, []string{"extend", "approval", "gateway", "cajun", "engine", "view"}},
+	{"console", []string{"console"}, []string{"extend", "approval", "cajun", "engine", "view", "call"}},
+	{"bulk", []string{"bulk"}, []string{"extend", "bulk files", "cajun", "engine", "view", "dispatch", "actor", "state"}},
 
 	// Programs.
 	{"generator", []string{"cmd/protoc-gen-cajun"}, []string{"cajun", "commit", "state"}},
 	{"command", []string{"cmd/cajun"}, []string{"bulk files", "cluster", "commit", "clients", "metadata", "state"}},
 	{"examples", []string{"examples"}, []string{"console", "mcp", "gateway", "stores", "cajun", "link", "metadata", "state"}},
-	{"tests", []string{"internal/test"}, []string{"examples", "bulk", "gateway", "cajuntest", "faults", "stores", "cajun", "engine", "commit", "link", "metadata", "state", "test basics"}},
+	{"tests", []string{"internal/test"}, []string{"extend", "examples", "bulk", "gateway", "cajuntest", "faults", "stores", "cajun", "engine", "commit", "link", "metadata", "state", "test basics"}},
 }
 
 // pkg is the output of `go list -json` for a package.

@@ -11,6 +11,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -78,7 +79,7 @@ func (w *world) hosts(machine int) cajun.Option {
 			return construct(&actor{self: self, state: s, rows: promisesv1cajun.NewCellCollections(self)})
 		}, processes{w}),
 		promisesv1cajun.HostDesk(func(self *cajun.Self) (*actor, error) { return construct(&actor{self: self}) }),
-		cajun.WithRuntimeConfig(func(c *engine.Config) error {
+		extend.WithConfig(func(c *engine.Config) error {
 			for i, h := range c.Hosts {
 				if kind := *h.Kind; slices.Contains(w.hostedKinds(), kind.Name) {
 					for _, change := range w.kinds {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -39,7 +40,7 @@ func (catalog) Passivation() feature {
 func (catalog) Eviction() feature {
 	return feature{25, nil, func(w *world, _ *rand.Rand) {
 		g := &gauge{w: w, actors: map[string]bool{}}
-		w.options = append(w.options, cajun.WithRuntimeConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
+		w.options = append(w.options, extend.WithConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
 		w.constructors = append(w.constructors, func(a *actor) { g.set(a, true) })
 		w.passivators = append(w.passivators, func(_ context.Context, a *actor) { g.set(a, false) })
 		w.inspections = append(w.inspections, func(context.Context) {

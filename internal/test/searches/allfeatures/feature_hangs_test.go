@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -112,7 +113,7 @@ func (h *hang) passivate() {
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
 	for {
-		_, err := h.run.w.cluster.Client().Runtime().Admin().PassivateActor(ctx, request)
+		_, err := extend.Engine(h.run.w.cluster.Client()).Admin().PassivateActor(ctx, request)
 		if err == nil || !sleep.For(ctx, time.Second) {
 			return
 		}

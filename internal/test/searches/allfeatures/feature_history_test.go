@@ -7,6 +7,7 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 )
 
@@ -36,7 +37,7 @@ func (catalog) History() feature {
 // readHistory returns the changes of a field in the history of a cell, the newest first. It asks as the console does.
 func (w *world) readHistory(ctx context.Context, key, field string) (changes []*historyv1.Change, err error) {
 	for r := (&adminv1.ReadHistoryRequest{Kind: promisesv1cajun.CellKind, Key: key, Field: field}); ; {
-		page, err := w.cluster.Client().Runtime().Collections().ReadHistory(ctx, r)
+		page, err := extend.Engine(w.cluster.Client()).Collections().ReadHistory(ctx, r)
 		for _, e := range page.GetEntries() {
 			changes = append(changes, e.GetChanges()...)
 		}

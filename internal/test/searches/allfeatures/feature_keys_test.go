@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
@@ -59,7 +60,7 @@ func repeatCall(ctx context.Context, c *client) {
 	for _, q := range []request{model, model} {
 		_ = call(ctx, c, &q)
 		if c.machine >= 0 {
-			engine.PartsOf(c.node().Runtime()).Actors().PruneKeys(ctx)
+			engine.PartsOf(extend.Engine(c.node())).Actors().PruneKeys(ctx)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"sync"
 
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -38,7 +39,7 @@ func (catalog) Sessions() feature {
 // endClientSession revokes the lease of the client node, as its expiry would.
 func (w *world) endClientSession(ctx context.Context) {
 	node := w.cluster.Client()
-	self := engine.PartsOf(node.Runtime()).Members().Find(node.ID())
+	self := engine.PartsOf(extend.Engine(node)).Members().Find(node.ID())
 	if self == nil || w.metadata.Revoke(ctx, self.Lease) != nil {
 		return // it has not joined again yet
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 )
@@ -118,7 +119,7 @@ func (h *timerHandles) operate(ctx context.Context, c *client) {
 	}
 
 	if c.IntN(3) == 0 {
-		reply, err := c.node().Runtime().Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{Kind: promisesv1cajun.CellKind, Key: to,
+		reply, err := extend.Engine(c.node()).Admin().ChangeTimer(ctx, &adminv1.ChangeTimerRequest{Kind: promisesv1cajun.CellKind, Key: to,
 			Name: fmt.Sprint(q.began), Change: adminv1.TimerChange_TIMER_CHANGE_REMOVE})
 		if err == nil && reply.GetFound() {
 			_ = timer.Resume(ctx) // it must find nothing to run

@@ -6,6 +6,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/runtime/dispatch"
@@ -57,7 +58,7 @@ func (w *world) startVersions(machine int) cajun.Option {
 // moveWorkflows moves the workflows of a method whose actors have come to a machine with another version.
 func moveWorkflows(ctx context.Context, c *client) {
 	method := faults.Pick(c.Rand, "Flow", "Job", "Saga", "Tree", "Twig", "Leaf")
-	reply, err := c.node().Runtime().Versions().MoveProcesses(ctx, &adminv1.MoveProcessesRequest{Kind: promisesv1cajun.CellKind, Method: method})
+	reply, err := extend.Engine(c.node()).Versions().MoveProcesses(ctx, &adminv1.MoveProcessesRequest{Kind: promisesv1cajun.CellKind, Method: method})
 	c.w.locked(func() {
 		c.w.note("move of "+method+":", []any{reply, err})
 		c.w.numbers["moved workflows"] += int(reply.GetMoved())

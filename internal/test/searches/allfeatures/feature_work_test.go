@@ -8,6 +8,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 const (
@@ -26,7 +27,7 @@ func (catalog) Work() feature {
 			w.locked(func() { w.expect(noDeadLetters, len(letters) == 0 && err == nil, "%+v, %v", letters, err) })
 		})
 		w.inspections = append(w.inspections, func(ctx context.Context) {
-			failing, err := w.cluster.Client().Runtime().Admin().ListFailingMessages(ctx, new(adminv1.ListFailingMessagesRequest))
+			failing, err := extend.Engine(w.cluster.Client()).Admin().ListFailingMessages(ctx, new(adminv1.ListFailingMessagesRequest))
 			w.locked(func() { w.expect(noFalseAlarm, len(failing.GetMessages()) == 0 && err == nil, "%v, %v", failing, err) })
 		})
 		w.checks = append(w.checks, func() {

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/bulk/bulkapi"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/bulk/importer"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -53,7 +54,7 @@ func (c *client) importFile(ctx context.Context, file []byte, o importer.Options
 }
 
 func serviceOf(node *cajun.Node) *bulkapi.Service {
-	return bulkapi.New(engine.InspectorOf(node.Runtime()))
+	return bulkapi.New(engine.InspectorOf(extend.Engine(node)))
 }
 
 // insist repeats f while its error may pass.

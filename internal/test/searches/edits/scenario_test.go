@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -183,7 +184,7 @@ func (s *scenario) deploy(kinds ...faults.Kind) {
 
 // move makes the request of "cajun processes move".
 func (s *scenario) move() {
-	reply, err := s.Client().Runtime().Versions().MoveProcesses(s.t.Context(), &adminv1.MoveProcessesRequest{Kind: kind.Name, Method: "Fulfil"})
+	reply, err := extend.Engine(s.Client()).Versions().MoveProcesses(s.t.Context(), &adminv1.MoveProcessesRequest{Kind: kind.Name, Method: "Fulfil"})
 	s.must(err)
 	s.note("MOVE of %d orders, but not of %v", reply.GetMoved(), reply.GetUnmoved())
 	s.counts[moves] += int(reply.GetMoved())
@@ -200,7 +201,7 @@ func isDifference(reason string) bool { return strings.Contains(reason, "it has 
 func (s *scenario) listOpen() map[string]*adminv1.Process {
 	open := make(map[string]*adminv1.Process)
 	for _, o := range s.orders[:s.started] {
-		reply, err := s.Client().Runtime().Admin().GetActor(s.t.Context(), &adminv1.GetActorRequest{Kind: kind.Name, Key: o.key})
+		reply, err := extend.Engine(s.Client()).Admin().GetActor(s.t.Context(), &adminv1.GetActorRequest{Kind: kind.Name, Key: o.key})
 		s.must(err)
 		i := slices.IndexFunc(reply.GetProcesses(), func(p *adminv1.Process) bool { return p.GetEnded() == nil })
 		if i < 0 {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
@@ -24,7 +25,7 @@ func withoutHome(address string) string { return address[strings.IndexByte(addre
 
 // withHomes returns the option that gives all kinds of a node the option home, if the history has homes.
 func (s settings) withHomes() cajun.Option {
-	return cajun.WithRuntimeConfig(func(c *engine.Config) error {
+	return extend.WithConfig(func(c *engine.Config) error {
 		for i, h := range c.Hosts {
 			if kind := *h.Kind; s.Homes > 0 && strings.HasPrefix(kind.Name, "histories.") {
 				kind.Home = "group"

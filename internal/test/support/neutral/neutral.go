@@ -18,6 +18,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -204,7 +205,7 @@ func (s Set) Options(r seed.Random) cajun.Option {
 		all = append(all, cajun.WithoutMetrics())
 	}
 	if s&WrappedStore != 0 {
-		all = append(all, cajun.WithRuntimeConfig(wrapState))
+		all = append(all, extend.WithConfig(wrapState))
 	}
 	return cajun.Options(all...)
 }

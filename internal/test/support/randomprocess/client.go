@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
@@ -96,7 +97,7 @@ func (l *Ledger) AwaitEnds(ctx context.Context, client *cajun.Node, kind string)
 
 func findOpen(ctx context.Context, client *cajun.Node, kind string, keys []string) (left string) {
 	for _, key := range keys {
-		r, err := client.Runtime().Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: kind, Key: key})
+		r, err := extend.Engine(client).Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: kind, Key: key})
 		if err != nil && connect.CodeOf(err) != connect.CodeNotFound {
 			left += fmt.Sprintln(key, err)
 		}

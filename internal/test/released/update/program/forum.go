@@ -145,7 +145,7 @@ func (a *author) audit(ctx context.Context) error {
 func (a *author) auditHistory(ctx context.Context) error {
 	next := a.posts
 	for r := (&adminv1.ReadHistoryRequest{Kind: forumv1cajun.BoardKind, Key: a.board.Key()}); ; {
-		page, err := a.node.Runtime().Collections().ReadHistory(ctx, r)
+		page, err := engineOf(a.node).Collections().ReadHistory(ctx, r)
 		if err != nil {
 			return err
 		}

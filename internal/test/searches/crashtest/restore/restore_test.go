@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // TestNewLife restores one store, or both. Events of the new life must not have the IDs of events that the other system
@@ -84,7 +85,7 @@ func TestPractice(t *testing.T) {
 		if now := o.repeated(); !maps.Equal(now, before) || slices.ContainsFunc(created, func(e string) bool { return o.has([]string{e}) }) {
 			t.Errorf("the other system has got events of a paused cluster: %v", now)
 		}
-		if r, err := practice.node.Runtime().Admin().ResumeCluster(t.Context(), &adminv1.ResumeClusterRequest{}); err != nil || !r.GetWasPaused() {
+		if r, err := extend.Engine(practice.node).Admin().ResumeCluster(t.Context(), &adminv1.ResumeClusterRequest{}); err != nil || !r.GetWasPaused() {
 			t.Fatalf("ResumeCluster returned %v, %v", r, err)
 		}
 		practice.arrive(created)

@@ -58,7 +58,7 @@ func Options() []cajun.Option {
 	return []cajun.Option{
 		cajun.HostWithState(kind, func(*cajun.Self, message) (*actor, error) { return nil, nil },
 			cajun.Handle(get, (*actor).Get), cajun.HandleStream(follow, (*actor).Follow), cajun.HandleProcess(note, run)),
-		cajun.WithName("a"), cajun.WithHandlerReplay(), cajun.WithService(nil), cajun.WithInbound(),
+		cajun.WithName("a"), cajun.WithService(nil), cajun.WithInbound(),
 		cajunlocal.With("data"), cajunlocal.RequireCopied("data"), cajunpg.With("url"), console.With(":1"), gateway.With(":2"),
 	}
 }

@@ -1,4 +1,4 @@
-package gateway
+package extend
 
 import (
 	"context"
@@ -10,6 +10,25 @@ import (
 	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/internal/schema"
 )
+
+// Gateway is the config of a gateway while its options are applied.
+type Gateway interface{ Extend(Extension) }
+
+// GatewayOption is the interface behind gateway.Option.
+type GatewayOption interface{ apply(Gateway) }
+
+// GatewayFunc is a function as a GatewayOption.
+type GatewayFunc func(Gateway)
+
+func (f GatewayFunc) apply(g Gateway) { f(g) }
+
+// ApplyToGateway applies an option.
+func ApplyToGateway(o GatewayOption, g Gateway) { o.apply(g) }
+
+// WithExtension adds an extension to a gateway. It includes gateway.WithPreviews.
+func WithExtension(e Extension) GatewayOption {
+	return GatewayFunc(func(g Gateway) { g.Extend(e) })
+}
 
 // Extension serves another protocol at a path of the gateway. It is for package mcp.
 type Extension struct {
@@ -23,20 +42,6 @@ type Extension struct {
 	Start func(*cajun.Node, Port) (ExtensionHandler, error)
 }
 
-// An Extension gets these types of the engine. Their names let a program implement a [Port], or fill a [DetouredCall].
-type (
-	// KindSchema describes an actor type. Its fields and methods may change in every release.
-	KindSchema = schema.Kind
-	// MethodSchema describes a method. Its fields and methods may change in every release.
-	MethodSchema = schema.Method
-	// Proposal is a call of a client: its Kind, Method, Key, Request, Principal and Headers. Name distinguishes identical calls, Approved
-	// is the ID of an effect that a person has approved, and Then makes further calls in the transaction.
-	Proposal = effect.Proposal
-	// TryResult is what the function Then of a Proposal gets: the Effect and the Reply of the call, and whether it IsStored or
-	// IsReplayed.
-	TryResult = effect.TryResult
-)
-
 // ExtensionHandler serves an Extension until the gateway closes.
 type ExtensionHandler interface {
 	http.Handler
@@ -48,7 +53,7 @@ type Port interface {
 	HasAuthorizer() bool
 	MaxMessage() int
 	// Methods returns an actor type and its public methods. An internal actor type has none.
-	Methods(ctx context.Context, kind string) (*KindSchema, []*MethodSchema, error)
+	Methods(ctx context.Context, kind string) (*schema.Kind, []*schema.Method, error)
 	// Admit returns the error of a client that may not list the methods. It sets PrincipalHeader of the request to the principal.
 	Admit(*http.Request) error
 	// Call makes a call with JSON for the client of r. key is empty if the request contains it. [cajun.RetryAfter] of the error is
@@ -61,16 +66,16 @@ type Detour struct {
 	Via string
 	// Call returns the reply, or nil without one. Call returns the same errors as a call of an actor.
 	Call func(context.Context, DetouredCall) (proto.Message, error)
-	// principal receives that of a client of the gateway's own services. It may be nil.
-	principal *string
+	// Principal receives that of a client of the gateway's own services. It may be nil.
+	Principal *string
 }
 
 // DetouredCall is the call that a Detour gets. Its embedded Proposal has the Kind, the Method, the Key and the Request, the Principal
 // who calls, and the Headers for the handler. The other fields of the Proposal say how package mcp gets the call approved.
 type DetouredCall struct {
-	Proposal
-	// Authorized is what the authorizer has accepted.
-	Authorized Request
+	effect.Proposal
+	// Authorized is the gateway.Request that the authorizer has accepted.
+	Authorized any
 	// ForClient returns what the client may see of an effect.
 	ForClient func(*cajun.Effect) *cajun.Effect
 }

@@ -1,0 +1,7 @@
+//go:build !released
+
+package main
+
+import "github.com/cajun-go/cajun/internal/extend"
+
+var engineOf = extend.Engine
