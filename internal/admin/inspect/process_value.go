@@ -35,7 +35,11 @@ func (v *processValues) request(ctx context.Context, of state.Actor, m *statev1.
 	}
 	var line homeclient.Line
 	v.addRequest(ctx, &line, of, m)
-	return shownValue(line.Request, len(m.GetPayload()))
+	request := shownValue(line.Request, len(m.GetPayload()))
+	if isAllHidden := request.GetJson() == "{}" && request.GetSize() > 0; isAllHidden { // it must not look empty
+		request.Json = ""
+	}
+	return request
 }
 
 // result returns the result of a step, or nil if it has none. s may be nil.

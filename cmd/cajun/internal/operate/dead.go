@@ -29,9 +29,9 @@ func newDead(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "dead [KIND[/KEY]]",
 		Short: "List, resend or discard dead letters",
-		Long: `List dead letters: async messages whose handlers have failed repeatedly. The node still retries
-them from time to time. Resend them after fixing the cause, or discard them. The table shows the
-beginning of each request, and -o json its first 2,000 bytes.
+		Long: `List dead letters: async messages whose handlers have failed repeatedly. The node retries those with
+a NEXT ATTEMPT. Resend them after fixing the cause, or discard them. The table shows the beginning of
+each request, and -o json its first 2,000 bytes. Both leave out fields with debug_redact.
 
 Either action unblocks a queue that the dead letter is blocking. To unblock the queue but keep the
 dead letter, use "cajun queues skip".`,
@@ -130,7 +130,11 @@ func (c clock) deadTable(all []*adminv1.DeadLetter) *human.Table {
 // shortRequest returns the beginning of the request of a dead letter.
 func shortRequest(l *adminv1.DeadLetter) string {
 	const most = 40 // characters
-	text := []rune(l.GetRequest().GetJson())
+	request := l.GetRequest()
+	if request.GetJson() == "" && request.GetSize() > 0 {
+		return fmt.Sprintf("(%s, not shown)", plural(request.GetSize(), "byte", "bytes"))
+	}
+	text := []rune(request.GetJson())
 	if len(text) > most {
 		return string(text[:most-1]) + "…"
 	}

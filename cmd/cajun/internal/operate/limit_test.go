@@ -67,7 +67,8 @@ func (paged) GetActor(_ context.Context, r *adminv1.GetActorRequest) (*adminv1.G
 func (paged) ListDeadLetters(_ context.Context, r *adminv1.ListDeadLettersRequest) (*adminv1.ListDeadLettersResponse, error) {
 	reply := &adminv1.ListDeadLettersResponse{NextPageToken: nextOfThree(r.GetPageToken()), Total: new(uint64(300))}
 	for n := range 100 {
-		reply.DeadLetters = append(reply.DeadLetters, &adminv1.DeadLetter{Key: r.GetKey(), Method: "Pay" + strconv.Itoa(n)})
+		reply.DeadLetters = append(reply.DeadLetters, &adminv1.DeadLetter{Key: r.GetKey(), Method: "Pay" + strconv.Itoa(n),
+			Request: &adminv1.ProcessValue{Size: 12}})
 	}
 	return reply, nil
 }
@@ -85,6 +86,7 @@ func TestPagesOfOneActor(t *testing.T) {
 	}{
 		{"dead Account/a", 100, "There are more than 100 dead letters: 300 in all."},
 		{"dead Account/a --limit 1000", 300, "Pay99"},
+		{"dead Account/a", 100, "(12 bytes, not shown)"},
 		{"dead discard Account/a --yes", 0, "Discarded 300 dead letters."},
 		{"dead discard Account/a --id 77 --yes", 0, "Ended the SendAll of Notify to the keys in members."},
 		{"show Account/a", 100, "0 done, ID 77"},
@@ -96,5 +98,12 @@ func TestPagesOfOneActor(t *testing.T) {
 		if rows := strings.Count(stdout, "Pay"); code != 0 || rows != tt.rows || !strings.Contains(stdout+stderr, tt.text) {
 			t.Errorf("%s: exit code %d, %d rows\n%s", tt.line, code, rows, stderr)
 		}
+	}
+}
+
+func TestStatusTellsOfUncountedDeadLetters(t *testing.T) {
+	start(t, paged{adminfake.New()})
+	if _, _, stderr := cajun(t, "status"); !strings.Contains(stderr, "counts only the first 100 dead letters") {
+		t.Errorf("status warns: %q", stderr)
 	}
 }

@@ -89,6 +89,9 @@ func failedWork(s *session, queues urgentQueues, failing []*adminv1.FailingMessa
 	c := s.clock()
 	stopped := stoppedProcesses(failing)
 	retried := c.failingMessages(queues.otherFailing(failing, queueBlocked), longWait)
+	if dead.GetNextPageToken() != "" {
+		s.warn("The status counts only the first %s: cajun dead counts all.", plural(len(dead.GetDeadLetters()), "dead letter", "dead letters"))
+	}
 	return slices.Concat(stopped, retried, c.deadLetters(queues.otherDead(dead.GetDeadLetters())))
 }
 

@@ -208,6 +208,9 @@ func (t timerChange) ask(s *session, r *adminv1.ChangeTimerRequest) (string, err
 	}
 	r.Due = timer.GetDue()
 	due := fmt.Sprintf("The next call is due at %s (%s). ", r.GetDue().AsTime().Local().Format(time.DateTime), s.clock().until(r.GetDue()))
+	if timer.GetInterval() == nil && t.change != adminv1.TimerChange_TIMER_CHANGE_REMOVE {
+		due += "It is the only one, so the timer is removed. "
+	}
 	return due + question, s.requireGuards(unguardedAdvice)
 }
 
