@@ -1,7 +1,6 @@
 package doctor
 
 import (
-	"context"
 	"fmt"
 	"go/ast"
 	"go/types"
@@ -28,7 +27,7 @@ const (
 var otherRPC = regexp.MustCompile(`"(connectrpc\.com/connect|google\.golang\.org/grpc(/\w+)*|[\w./-]+\wconnect)"`)
 
 // checkCodes returns a hint for each error that loses its code. It compiles the project, if that uses another RPC library.
-func checkCodes(ctx context.Context, p *project, kinds []projectKind) []Finding {
+func checkCodes(p *project, kinds []projectKind) []Finding {
 	usesOther := func(f goFile) bool { return otherRPC.MatchString(f.text) }
 	generatedUsesOther := func(g generatedFile) bool { return otherRPC.MatchString(g.text) }
 	needsTypes := slices.ContainsFunc(slices.Concat(p.code, p.otherCode), usesOther) || slices.ContainsFunc(p.generated, generatedUsesOther)
@@ -36,7 +35,7 @@ func checkCodes(ctx context.Context, p *project, kinds []projectKind) []Finding 
 		return nil
 	}
 
-	code, err := loadTypes(ctx, p)
+	code, err := loadTypes(p)
 	if err != nil {
 		return []Finding{{"go.mod", "hint: the handlers were not checked for errors of connect-go v1 and gRPC: " + err.Error(),
 			"make go build ./... pass, and build cajun with the same version of Go"}}

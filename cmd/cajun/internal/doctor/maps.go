@@ -3,22 +3,28 @@ package doctor
 import (
 	"fmt"
 	"go/ast"
+	"go/types"
 	"slices"
 	"strings"
+
+	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
 )
 
 // checkMaps finds loops over maps that decide the order of steps, compensations or branches.
-func checkMaps(f codeFile, steps []step, types typeFinder) (found []Finding) {
+func checkMaps(f codeFile, steps []step, finder typeFinder) (found []Finding) {
 	const do = "loop over the sorted keys, such as slices.Sorted(maps.Keys(m))"
 	ast.PreorderStack(f.syntax, nil, func(n ast.Node, above []ast.Node) bool {
 		loop, ok := n.(*ast.RangeStmt)
 		if !ok || loop.Key == nil {
 			return !slices.ContainsFunc(steps, func(s step) bool { return s.body == n })
 		}
-		if declaration := above[1]; !f.isUnordered(types, declaration, loop.X) {
+		if len(steps) == 0 && !f.isInProcess(above) { // types may need the compiler
 			return true
 		}
-		work, what := f.orderedWork(types, loop)
+		if declaration := above[1]; !f.isUnordered(finder, declaration, loop.X) {
+			return true
+		}
+		work, what := f.orderedWork(finder, loop)
 		if work == nil {
 			return true
 		}
@@ -31,8 +37,8 @@ func checkMaps(f codeFile, steps []step, types typeFinder) (found []Finding) {
 }
 
 // isUnordered reports whether an expression is a map, or has its keys or values in the map's order.
-func (f codeFile) isUnordered(types typeFinder, function ast.Node, e ast.Expr) bool {
-	if _, ok := types.of(f, e, 0).syntax.(*ast.MapType); ok {
+func (f codeFile) isUnordered(finder typeFinder, function ast.Node, e ast.Expr) bool {
+	if _, ok := finder.of(f, e).(*types.Map); ok {
 		return true
 	}
 	switch e := ast.Unparen(e).(type) {
@@ -41,7 +47,7 @@ func (f codeFile) isUnordered(types typeFinder, function ast.Node, e ast.Expr) b
 		case "maps.Keys", "maps.Values", "maps.All":
 			return true
 		case "slices.Collect":
-			return len(e.Args) == 1 && f.isUnordered(types, function, e.Args[0])
+			return len(e.Args) == 1 && f.isUnordered(finder, function, e.Args[0])
 		}
 	case *ast.Ident:
 		value, ok := lastValue(function, e).(*ast.CallExpr)
@@ -54,11 +60,11 @@ func (f codeFile) isUnordered(types typeFinder, function ast.Node, e ast.Expr) b
 				return false // the variable is only an element of the value
 			}
 			if ok && loop.Key != nil && loop.End() <= e.Pos() && contains(loop.Body, value.Pos()) && dotted(value.Fun) == "append" &&
-				f.isUnordered(types, function, loop.X) {
+				f.isUnordered(finder, function, loop.X) {
 				return true
 			}
 		}
-		return f.isUnordered(types, function, value)
+		return f.isUnordered(finder, function, value)
 	}
 	return false
 }
@@ -91,11 +97,11 @@ func (f codeFile) onlyReads(above []ast.Node) bool {
 }
 
 // orderedWork returns the first code in a loop whose order a process stores, and what it does.
-func (f codeFile) orderedWork(types typeFinder, loop *ast.RangeStmt) (work ast.Node, what string) {
+func (f codeFile) orderedWork(finder typeFinder, loop *ast.RangeStmt) (work ast.Node, what string) {
 	takesProcess := func(e ast.Expr) bool {
-		found := types.of(f, e, 0)
-		signature, ok := found.syntax.(*ast.FuncType)
-		return ok && found.file.isInProcess([]ast.Node{&ast.FuncLit{Type: signature}})
+		signature, ok := finder.of(f, e).(*types.Signature)
+		isProcess := func(parameter *types.Var) bool { return typeName(parameter.Type()) == gocmd.Cajun+".Process" }
+		return ok && slices.ContainsFunc(slices.Collect(signature.Params().Variables()), isProcess)
 	}
 	ast.PreorderStack(loop.Body, nil, func(n ast.Node, above []ast.Node) bool {
 		if work != nil {

@@ -3,17 +3,24 @@
 package doctor
 
 import (
+	"context"
 	"strings"
+	"sync"
 	"testing"
 )
+
+// compiledCajun is the compiled code that the loops import.
+var compiledCajun = sync.OnceValues(func() (*compiledCode, error) { return compile(context.Background(), checkout, ".") })
 
 // checkLoop checks the body of a process whose types are in other files and in generated code.
 func checkLoop(body string) (found, hints []Finding) {
 	p := &project{
+		compiled: compiledCajun,
 		code: []goFile{
 			{"order.go", processHead + `import ("maps"; "slices"; "example.com/shop/gen/shop/v1"); ` +
 				"func (f fulfilment) Fulfil(p *process, r *shopv1.Cart, m map[string]int) error { " + body + "\n}\n"},
 			{"types.go", processHead + `type process = cajun.Process[*order]
+				type order struct{}
 				type stock map[string][]string
 				type fulfilment struct { stock stock; shelves []stock }
 				type endless *endless
@@ -42,6 +49,7 @@ func TestLoopsOverMaps(t *testing.T) {
 			`for k := range r.Items` + step,
 			`for k := range r.GetItems()` + step,
 			`for k := range f.stock` + step,
+			`for k := range new(http.Request).Header` + step,
 			`for _, shelf := range f.shelves { for k := range shelf` + step + `}`,
 			`own := make(map[string]bool); for k := range own` + step,
 			`var own = stock{}; for k := range own` + step,

@@ -9,13 +9,13 @@ import (
 
 // checkProcesses finds code of processes that works only until a run is repeated. Hints are about code that may be right.
 func checkProcesses(p *project) (found, hints []Finding) {
-	types := typeFinder{p, map[string][]codeFile{}}
+	finder := newTypeFinder(p)
 	files := parseCode(p)
 	code := newProcessCode(p, files)
 
 	for _, f := range files {
 		steps := f.steps()
-		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps), checkMaps(f, steps, types), checkStrayWork(f, code),
+		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps), checkMaps(f, steps, finder), checkStrayWork(f, code),
 			checkInnerSteps(f, steps))
 		hints = slices.Concat(hints, checkKeys(f, steps), checkReaders(f, steps))
 	}

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/cajun-go/cajun/cmd/cajun/internal/generate"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/gocmd"
@@ -33,6 +34,8 @@ type project struct {
 	protos    []string // all proto files of the Go module, including files outside of buf's modules
 	code      []goFile // other Go files that import Cajun, without tests
 	otherCode []goFile // Go files that do not import Cajun, without tests
+	// compiled compiles the module at its first call. It may be nil in tests.
+	compiled func() (*compiledCode, error)
 }
 
 type goFile struct{ path, text string }
@@ -63,6 +66,7 @@ func load(ctx context.Context, dir string) (*project, error) {
 		return nil, err
 	}
 	p := &project{Project: tree.Settings, root: tree.Module, tree: tree}
+	p.compiled = sync.OnceValues(func() (*compiledCode, error) { return compile(ctx, p.root, "./...") })
 	p.module, err = gocmd.Read(ctx, dir)
 	if err != nil {
 		return nil, err

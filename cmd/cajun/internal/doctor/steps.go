@@ -47,11 +47,7 @@ func parseCode(p *project) []codeFile {
 	return parseFiles(slices.Concat(p.code, others))
 }
 
-func parseFiles(sources []goFile) []codeFile {
-	return slices.DeleteFunc(parseWithGenerated(sources), func(f codeFile) bool { return ast.IsGenerated(f.syntax) })
-}
-
-func parseWithGenerated(sources []goFile) (files []codeFile) {
+func parseFiles(sources []goFile) (files []codeFile) {
 	aliases := map[string]map[string]bool{}
 	for _, source := range sources {
 		f := codeFile{path: source.path, set: token.NewFileSet(), imports: map[string]string{}}
@@ -78,7 +74,9 @@ func parseWithGenerated(sources []goFile) (files []codeFile) {
 				f.addAliases(types)
 			}
 		}
-		files = append(files, f)
+		if !ast.IsGenerated(f.syntax) {
+			files = append(files, f)
+		}
 	}
 	return files
 }

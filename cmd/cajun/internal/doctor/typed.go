@@ -31,9 +31,15 @@ type typedCode struct {
 	globals   map[string]ast.Expr
 }
 
-// loadTypes checks the types of all packages in the module. Errors in the code are left to the compiler.
-func loadTypes(ctx context.Context, p *project) (*typedCode, error) {
-	packages, err := gocmd.List(ctx, p.root, gocmd.Offline, "-export", "-deps", "./...")
+// compiledCode has some packages and all that they import, as far as they compile.
+type compiledCode struct {
+	types.Importer
+	packages []gocmd.Package
+}
+
+// compile compiles the packages with a pattern in a module.
+func compile(ctx context.Context, dir, pattern string) (*compiledCode, error) {
+	packages, err := gocmd.List(ctx, dir, gocmd.Offline, "-export", "-deps", pattern)
 	if err != nil {
 		return nil, err
 	}
@@ -43,21 +49,31 @@ func loadTypes(ctx context.Context, p *project) (*typedCode, error) {
 		exports[listed.ImportPath] = listed.Export
 	}
 	openExport := func(importPath string) (io.ReadCloser, error) { return os.Open(exports[importPath]) }
+	code := &compiledCode{importer.ForCompiler(token.NewFileSet(), "gc", openExport), packages}
+
+	// The export data of another version of Go cannot be read. Then no check would find anything.
+	if _, err := code.Import("context"); err != nil && exports["context"] != "" {
+		return nil, fmt.Errorf("cajun was built with an older Go than the project uses: %w", err)
+	}
+	return code, nil
+}
+
+// loadTypes checks the types of all packages in the module. Errors in the code are left to the compiler.
+func loadTypes(p *project) (*typedCode, error) {
+	compiled, err := p.compiled()
+	if err != nil {
+		return nil, err
+	}
 
 	c := &typedCode{set: token.NewFileSet(), functions: map[string]*ast.FuncDecl{}, globals: map[string]ast.Expr{}}
 	c.info = &types.Info{Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{}}
-	config := types.Config{Importer: importer.ForCompiler(c.set, "gc", openExport), FakeImportC: true, Error: func(error) {}}
-
-	// The export data of another version of Go cannot be read. Then no check would find anything.
-	if _, err := config.Importer.Import("context"); err != nil && exports["context"] != "" {
-		return nil, fmt.Errorf("cajun was built with an older Go than the project uses: %w", err)
-	}
+	config := types.Config{Importer: compiled, FakeImportC: true, Error: func(error) {}}
 
 	written := map[string]bool{}
 	for _, f := range slices.Concat(p.code, p.otherCode) {
 		written[path.Dir(f.path)] = true
 	}
-	for _, listed := range packages {
+	for _, listed := range compiled.packages {
 		dir, err := gittree.RealPath(listed.Dir)
 		if err != nil || listed.Dir == "" || !written[p.tree.Relative(dir)] {
 			continue

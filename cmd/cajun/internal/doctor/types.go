@@ -1,179 +1,103 @@
 package doctor
 
 import (
+	"fmt"
 	"go/ast"
+	"go/parser"
 	"go/token"
+	"go/types"
 	"path"
 	"slices"
 	"strings"
 )
 
-// maxTypeDepth ends the search for a type, because declarations can refer to each other in code that does not compile.
-const maxTypeDepth = 32
-
-// typeFinder finds the types of expressions from the project's declarations, with its generated code. It knows no other modules.
-//
-// Package go/types knows the result of a step only from the compiled imports. It would miss findings in a project that does not build yet.
+// typeFinder finds the types of expressions, also in a project that does not build yet. It checks the project's packages from their
+// sources when they are first needed, and takes all others from their compiled code.
 type typeFinder struct {
 	project *project
-	parsed  map[string][]codeFile // by folder
+	set     *token.FileSet
+	// imported has the project's packages by their import paths. One that is being checked is nil.
+	imported map[string]*types.Package
+	// types has those of the expressions in each folder.
+	types map[string]map[span]types.Type
 }
 
-// typeLiteral is a map, list, channel, struct or function type, with the file that declares it. Its syntax is nil for other and unknown types.
-type typeLiteral struct {
-	file   codeFile
-	syntax ast.Expr
+// span identifies an expression, because the checks parse the files on their own.
+type span struct {
+	file       string
+	start, end int
 }
 
-// files returns the files of a package. It parses them at the first use.
-func (t typeFinder) files(folder string) []codeFile {
-	if _, ok := t.parsed[folder]; !ok {
-		sources := slices.Concat(t.project.code, t.project.otherCode)
-		for _, g := range t.project.generated {
-			sources = append(sources, goFile{g.path, g.text})
+func spanOf(set *token.FileSet, e ast.Expr) span {
+	file := set.File(e.Pos())
+	return span{file.Name(), file.Offset(e.Pos()), file.Offset(e.End())}
+}
+
+func newTypeFinder(p *project) typeFinder {
+	return typeFinder{p, token.NewFileSet(), map[string]*types.Package{}, map[string]map[span]types.Type{}}
+}
+
+// of returns the underlying type of an expression, or nil if it is unknown.
+func (t typeFinder) of(f codeFile, e ast.Expr) types.Type {
+	folder := path.Dir(f.path)
+	if t.types[folder] == nil {
+		info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
+		t.check(folder, info)
+		t.types[folder] = map[span]types.Type{}
+		for e, found := range info.Types {
+			if e.Pos().IsValid() && found.Type != nil {
+				t.types[folder][spanOf(t.set, e)] = found.Type.Underlying()
+			}
 		}
-		t.parsed[folder] = parseWithGenerated(slices.DeleteFunc(sources, func(f goFile) bool { return path.Dir(f.path) != folder }))
 	}
-	return t.parsed[folder]
+	return t.types[folder][spanOf(f.set, e)]
 }
 
-// imported returns the files of the project's package that has this name in a file.
-func (t typeFinder) imported(f codeFile, name string) []codeFile {
-	for _, spec := range f.syntax.Imports {
-		imported, _ := text(spec.Path)
-		folder, ok := strings.CutPrefix(imported+"/", t.project.module.Module.Path+"/")
-		if !ok || (spec.Name != nil && spec.Name.Name != name) {
+// check returns the package in a folder, or nil if there is none. Without info, it reads only the declarations. Errors in the code are
+// left to the compiler.
+func (t typeFinder) check(folder string, info *types.Info) *types.Package {
+	files := t.parse(folder)
+	if len(files) == 0 {
+		return nil
+	}
+	config := types.Config{Importer: t, IgnoreFuncBodies: info == nil, FakeImportC: true, Error: func(error) {}}
+	checked, _ := config.Check(path.Join(t.project.module.Module.Path, folder), t.set, files, info)
+	return checked
+}
+
+func (t typeFinder) parse(folder string) (files []*ast.File) {
+	sources := slices.Concat(t.project.code, t.project.otherCode)
+	for _, g := range t.project.generated {
+		sources = append(sources, goFile{g.path, g.text})
+	}
+	for _, source := range sources {
+		if path.Dir(source.path) != folder {
 			continue
 		}
-		if files := t.files(path.Clean(folder)); len(files) > 0 && (spec.Name != nil || files[0].syntax.Name.Name == name) {
-			return files
+		if file, err := parser.ParseFile(t.set, source.path, source.text, parser.SkipObjectResolution); err == nil {
+			files = append(files, file)
 		}
 	}
-	return nil
+	return files
 }
 
-// of returns the underlying type of a value or a type, without pointers. For a call, that is the type of its first result.
-func (t typeFinder) of(f codeFile, e ast.Expr, depth int) typeLiteral {
-	depth++
-	if depth > maxTypeDepth {
-		return typeLiteral{}
+// Import implements types.Importer.
+func (t typeFinder) Import(importPath string) (*types.Package, error) {
+	folder, isOwn := strings.CutPrefix(importPath+"/", t.project.module.Module.Path+"/")
+	if _, isKnown := t.imported[importPath]; isOwn && !isKnown {
+		t.imported[importPath] = nil // ends a cycle of imports
+		t.imported[importPath] = t.check(path.Clean(folder), nil)
 	}
-	switch e := ast.Unparen(e).(type) {
-	case *ast.MapType, *ast.ArrayType, *ast.ChanType, *ast.StructType, *ast.FuncType:
-		return typeLiteral{f, e}
-	case *ast.FuncLit:
-		return typeLiteral{f, e.Type}
-	case *ast.CompositeLit:
-		return t.of(f, e.Type, depth)
-	case *ast.StarExpr:
-		return t.of(f, e.X, depth)
-	case *ast.UnaryExpr:
-		if e.Op == token.AND {
-			return t.of(f, e.X, depth)
-		}
-	case *ast.IndexExpr:
-		return t.ofElement(t.of(f, e.X, depth), depth)
-	case *ast.CallExpr:
-		return t.ofCall(f, e, depth)
-	case *ast.Ident:
-		if e.Obj != nil {
-			return t.ofDeclared(f, e.Obj.Decl, e.Name, depth)
-		}
-		return t.ofGlobal(t.files(path.Dir(f.path)), e.Name, depth)
-	case *ast.SelectorExpr:
-		if name, ok := e.X.(*ast.Ident); ok && name.Obj == nil {
-			if files := t.imported(f, name.Name); files != nil {
-				return t.ofGlobal(files, e.Sel.Name, depth)
-			}
-		}
-		return t.ofMember(t.of(f, e.X, depth), e.Sel.Name, depth)
+	if own := t.imported[importPath]; own != nil {
+		return own, nil
 	}
-	return typeLiteral{}
-}
 
-func (t typeFinder) ofGlobal(files []codeFile, name string, depth int) typeLiteral {
-	for _, f := range files {
-		if object := f.syntax.Scope.Lookup(name); object != nil {
-			return t.ofDeclared(f, object.Decl, name, depth)
-		}
+	if t.project.compiled == nil {
+		return nil, fmt.Errorf("%s is not compiled", importPath)
 	}
-	return typeLiteral{}
-}
-
-func (t typeFinder) ofDeclared(f codeFile, declaration any, name string, depth int) typeLiteral {
-	var e ast.Expr
-	switch d := declaration.(type) {
-	case *ast.Field:
-		e = d.Type
-	case *ast.TypeSpec:
-		e = d.Type
-	case *ast.FuncDecl:
-		e = d.Type
-	case *ast.ValueSpec:
-		i := slices.IndexFunc(d.Names, func(n *ast.Ident) bool { return n.Name == name })
-		e = d.Type
-		if e == nil && i >= 0 && i < len(d.Values) {
-			e = d.Values[i]
-		}
-	case *ast.AssignStmt:
-		i := slices.IndexFunc(d.Lhs, func(e ast.Expr) bool { return dotted(e) == name })
-		if loop, ok := d.Rhs[0].(*ast.UnaryExpr); ok && loop.Op == token.RANGE && i == 1 {
-			return t.ofElement(t.of(f, loop.X, depth), depth)
-		} else if i >= 0 && i < len(d.Rhs) {
-			e = d.Rhs[i]
-		}
+	code, err := t.project.compiled()
+	if err != nil {
+		return nil, err
 	}
-	return t.of(f, e, depth)
-}
-
-func (t typeFinder) ofElement(container typeLiteral, depth int) typeLiteral {
-	switch c := container.syntax.(type) {
-	case *ast.MapType:
-		return t.of(container.file, c.Value, depth)
-	case *ast.ArrayType:
-		return t.of(container.file, c.Elt, depth)
-	}
-	return typeLiteral{}
-}
-
-func (t typeFinder) ofCall(f codeFile, call *ast.CallExpr, depth int) typeLiteral {
-	called := call.Fun
-	if len(call.Args) > 0 && (dotted(called) == "make" || f.member(called) == "maps.Clone") {
-		return t.of(f, call.Args[0], depth)
-	}
-	if s, ok := f.step(call, nil); ok && len(call.Args) > 2 { // a step returns the result of its function
-		called = call.Args[2]
-		if s.kind == "Wait" {
-			called = call.Args[len(call.Args)-1]
-		}
-	}
-	found := t.of(f, called, depth)
-	if signature, ok := found.syntax.(*ast.FuncType); ok && signature.Results.NumFields() > 0 {
-		return t.of(found.file, signature.Results.List[0].Type, depth)
-	}
-	return typeLiteral{}
-}
-
-// ofMember returns the type of a field or a method of a struct.
-func (t typeFinder) ofMember(parent typeLiteral, name string, depth int) typeLiteral {
-	s, ok := parent.syntax.(*ast.StructType)
-	if !ok {
-		return typeLiteral{}
-	}
-	for _, field := range s.Fields.List {
-		if slices.ContainsFunc(field.Names, func(n *ast.Ident) bool { return n.Name == name }) {
-			return t.of(parent.file, field.Type, depth)
-		}
-	}
-	for _, f := range t.files(path.Dir(parent.file.path)) {
-		for _, d := range f.syntax.Decls {
-			if d, ok := d.(*ast.FuncDecl); ok && d.Name.Name == name && d.Recv.NumFields() == 1 {
-				// A file can be parsed twice, so only the position identifies a type.
-				if r := t.of(f, d.Recv.List[0].Type, depth); r.syntax != nil && r.file.at(r.syntax) == parent.file.at(s) {
-					return typeLiteral{f, d.Type}
-				}
-			}
-		}
-	}
-	return typeLiteral{}
+	return code.Import(importPath)
 }
