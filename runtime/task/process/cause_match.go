@@ -14,7 +14,7 @@ import (
 // storedCauses answers errors.Is and errors.As for the error of a step. It has only what is stored, so all runs get the same answers.
 type storedCauses struct {
 	// run returns the present run. Kept code has its errors longer than the run that has delivered them.
-	run func() *Run
+	run  func() *Run
 	step string
 	all  []*statev1.Cause
 	// script is the pass whose code has got the error, or nil.
@@ -127,23 +127,12 @@ func (s *storedCauses) restoreInterface(c *statev1.Cause, t reflect.Type) (value
 	case i >= 0 && reflect.TypeOf(known[i]).Implements(t):
 		value = reflect.ValueOf(known[i])
 	case i >= 0:
-	case slices.Contains(methodsOf(t), otherMethod):
-		s.warnOnce(t, "errors.As is false for the error of a step, because it is not stored whether it has this interface; ask for a type, "+
-			"or check inside the step")
 	default:
 		name, _ := parseType(c.GetType())
 		mistake = Mistake("errors.As asks the error of the step %q for the interface %v, but a stored %s comes back only as "+
-			"its own type: ask for that type, and resend the workflow", s.step, t, name)
+			"its own type: ask for that type, or check inside the step, and resend the workflow", s.step, t, name)
 	}
 	return value, mistake
-}
-
-// warnOnce logs the first doubtful answer about a type in the method of the process.
-func (s *storedCauses) warnOnce(t reflect.Type, text string) {
-	m := s.run().Method
-	if m.WarnsOnce(t) {
-		s.run().Process.Logger.Warn(text, "kind", m.Spec.Kind.Name, "method", m.Spec.Name, "type", t.String())
-	}
 }
 
 // refuse ends the run, so that no further step begins. The function of a step or a turn that has begun ends with a panic, because its

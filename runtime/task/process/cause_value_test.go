@@ -27,6 +27,8 @@ type (
 		Header        map[string]string
 		Body          []byte `json:"-"`
 	}
+	// LimitError has a method whose name is not stored.
+	LimitError struct{}
 	// LockedError changes while others have it.
 	LockedError struct {
 		sync.Mutex
@@ -45,23 +47,26 @@ func (*APIError) String() string { return "" }
 
 func (*APIError) Timeout() int { return 0 }
 
+func (*LimitError) Error() string { return "limit" }
+
+func (*LimitError) RetryAfter() time.Duration { return time.Second }
+
 func (*LockedError) Error() string { return "locked" }
 
-// restored returns the error of a step that has failed with a cause, with its run and its log.
-func restored(cause error) (*Run, *bytes.Buffer, error) {
-	log := new(bytes.Buffer)
+// restored returns the error of a step that has failed with a cause, with its run.
+func restored(cause error) (*Run, error) {
 	r := &Run{Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
-		Process: &Process{Processes: New(Config{Logger: slog.New(slog.NewTextHandler(log, nil))})}}
-	return r, log, r.ErrorOf(nil, "a", &statev1.Step{Failure: storedFailure(cause)})
+		Process: &Process{Processes: New(Config{Logger: slog.New(slog.DiscardHandler)})}}
+	return r, r.ErrorOf(nil, "a", &statev1.Step{Failure: storedFailure(cause)})
 }
 
 func TestOwnIs(t *testing.T) {
-	r, _, err := restored(&APIError{Code: 7, Reason: "quota", token: "secret", Err: io.EOF, Body: []byte("a")})
+	r, err := restored(&APIError{Code: 7, Reason: "quota", token: "secret", Err: io.EOF, Body: []byte("a")})
 	if !errors.Is(err, &APIError{Code: 7, Reason: "quota"}) || errors.Is(err, &APIError{Code: 7}) ||
 		errors.Is(err, &APIError{Code: 8, Reason: "quota"}) || r.Over != nil {
 		t.Errorf("errors.Is has a wrong answer, and the run has ended with %v", r.Over)
 	}
-	r, _, err = restored(&APIError{Code: 7, Header: map[string]string{}})
+	r, err = restored(&APIError{Code: 7, Header: map[string]string{}})
 	if errors.Is(err, io.EOF) || r.Over != nil {
 		t.Errorf("after a question about another type, the run has ended with %v", r.Over)
 	}
@@ -70,15 +75,19 @@ func TestOwnIs(t *testing.T) {
 	}
 }
 
-func TestUnknownInterfaceEndsNoRun(t *testing.T) {
-	r, log, err := restored(&APIError{Code: 7})
-	for range 2 {
-		if errors.As(err, new(interface{ RetryAfter() time.Duration })) || errors.As(err, new(interface{ Timeout() bool })) || r.Over != nil {
-			t.Errorf("the run has ended with %v", r.Over)
-		}
+func TestUnknownInterfaceEndsRun(t *testing.T) {
+	retryable := new(interface{ RetryAfter() time.Duration })
+	r, err := restored(&LimitError{})
+	if errors.As(err, new(interface{ Timeout() bool })) || r.Over != nil {
+		t.Errorf("after a question about a method that the error lacks, the run has ended with %v", r.Over)
 	}
-	if strings.Count(log.String(), "\n") != 1 || !strings.Contains(log.String(), "RetryAfter") {
-		t.Errorf("the log has %q", log)
+	if errors.As(err, retryable) || !strings.Contains(fmt.Sprint(r.Over), "RetryAfter") {
+		t.Errorf("after a question about a method that the error has, the run has ended with %v", r.Over)
+	}
+
+	r, err = restored(fmt.Errorf("wrapped: %w", io.EOF))
+	if errors.As(err, retryable) || r.Over != nil {
+		t.Errorf("for an error with only common methods, the run has ended with %v", r.Over)
 	}
 }
 
@@ -97,11 +106,11 @@ func TestCausesStoreNoHiddenTexts(t *testing.T) {
 }
 
 func TestAsReturnsAllStringsOrEndsRun(t *testing.T) {
-	_, _, err := restored(fmt.Errorf("shown: %w", &APIError{Code: 7, Reason: "quota", token: "shown"}))
+	_, err := restored(fmt.Errorf("shown: %w", &APIError{Code: 7, Reason: "quota", token: "shown"}))
 	if api, _ := errors.AsType[*APIError](err); api == nil || api.Code != 7 || api.Reason != "quota" || api.token != "shown" {
 		t.Errorf("errors.As returns %#v", api)
 	}
-	r, _, err := restored(&APIError{token: "secret"})
+	r, err := restored(&APIError{token: "secret"})
 	if api, _ := errors.AsType[*APIError](err); api != nil || !strings.Contains(fmt.Sprint(r.Over), "unexported field") {
 		t.Errorf("errors.As returns %#v, and the run has ended with %v", api, r.Over)
 	}
