@@ -181,6 +181,10 @@ func (a *processActor) RunCode(f func()) error {
 
 // Read implements process.Actor.
 func (a *processActor) Read(conditions []process.CodeID, f func(int, any)) error {
+	if a.state == nil {
+		return process.Mistake("%s has no state, and only a change of the state ends a wait: keep the awaited value in a state, "+
+			"and resend the workflow", a.activation.self.Kind())
+	}
 	for _, id := range conditions {
 		if err := a.earlierAbandonment(id); err != nil {
 			return err
@@ -211,10 +215,6 @@ func (a *processActor) Read(conditions []process.CodeID, f func(int, any)) error
 		return errors.Join(abandoned.Err(), restoreErr)
 	}
 
-	if a.state == nil {
-		a.activation.warnOfLoss("a process waits on an actor without a state, so no change ends its wait: keep the awaited value in a state")
-		return nil
-	}
 	if replaced := a.activation.dropIfStateReplaced(); replaced != nil {
 		restoreErr := a.restore(a.before, true)
 		return process.Mistake("after its condition, %w", errors.Join(replaced, restoreErr))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -82,11 +83,16 @@ func TestWaitSeesChangeOfActivation(t *testing.T) {
 	}
 }
 
-func TestWaitWithoutStateIsLogged(t *testing.T) {
+func TestWaitWithoutStateIsRefused(t *testing.T) {
 	run(t, "", 1, func(w *world) {
 		w.check(seamsv1cajun.NewDeskPid(w.Node(0), "d").Flow(w.ctx, w.script(nil)))
 		time.Sleep(time.Second)
-		w.wantWarning("waits on an actor without a state")
+
+		status, err := cajun.ProcessOf(seamsv1cajun.NewDeskPid(w.Node(0), "d").Flow).Status(w.ctx)
+		w.check(err)
+		if status.State != cajun.ProcessDeadLetter || !strings.Contains(status.Reason, "has no state") {
+			t.Errorf("the status is %+v", status)
+		}
 	})
 }
 

@@ -135,6 +135,10 @@ func TestProcesses(t *testing.T) {
 			return err
 		}
 		p.Sleep("sleep", 500*time.Millisecond)
+		if p.Key() == "d" { // the desk has no state to wait for
+			p.Sleep("one", 100*time.Second)
+			return nil
+		}
 		return waitForOne(100 * time.Second)(p)
 	}
 	record(t, ofProcesses, p, func(w *world) {
