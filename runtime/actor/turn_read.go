@@ -13,12 +13,13 @@ import (
 // Each other turn encodes the state to find its changes, and a read fails if it has made one. A read of a large state does not: it ends with
 // durable.base, whatever its handler has done to the message, and its failure needs no undo. The message is compared before other code of
 // the program can store something from it. So a forbidden change is never stored, but later reads of the actor can see it.
+// Once the node has found such a change, it compares after each turn of the methods that may have made it.
 
 // largeState is the size in bytes from which a state is not compared after each read.
 const largeState = 4 << 10
 
 // forbiddenChange is the log message about a read that has changed a large state.
-const forbiddenChange = "a NO_SIDE_EFFECTS method changed the actor's state; the change is undone"
+const forbiddenChange = "a NO_SIDE_EFFECTS method changed the actor's state; the change is undone, and further calls that change it fail"
 
 // readHasChanged returns the failure of a read that has changed the state.
 func readHasChanged(m *rpc.Method) *rpc.Failure {
@@ -53,7 +54,11 @@ func (k *Hosted) namesOf(set methodSet) string {
 
 // skipsComparison reports whether the turn of c leaves the state uncompared.
 func (d *durable) skipsComparison(c *call) bool {
-	return c.method.read != 0 && len(d.base) >= largeState
+	if c.method.read == 0 || len(d.base) < largeState {
+		return false
+	}
+	suspects := methodSet(d.activation.shard.kind.suspectReads.Load())
+	return c.method.read&suspects == 0
 }
 
 // undoReads compares the state if reads have skipped that, and undoes what they have changed.
@@ -64,6 +69,7 @@ func (d *durable) undoReads() {
 	if reads == 0 || !d.isChanged() {
 		return
 	}
+	a.shard.kind.suspectReads.Or(uint32(reads))
 	a.shard.node.Logger.Error(forbiddenChange, a.logFields("method", a.shard.kind.namesOf(reads))...)
 	if err := d.rollback(); err != nil {
 		a.dropMemory()

@@ -72,10 +72,7 @@ func TestChangeOfReadIsNeverStored(t *testing.T) {
 		"failed write": func(_ context.Context, s *shop) { s.expect("a", "x fail", "refused") },
 		"failed read":  func(_ context.Context, s *shop) { s.read("a", "forbidden fail"); s.expect("a", "x count:x", "1") },
 		"called actor": func(_ context.Context, s *shop) { s.expect("b", "call:a:x,sum count:x", "0") },
-		"read between two writes of a transaction": func(_ context.Context, s *shop) {
-			s.expect("b", "call:a:x,sum ask:a:forbidden,sum call:a:x,sum count:x", "0")
-		},
-		"message": func(_ context.Context, s *shop) { s.expect("b", "tell:a:x,sum count:x", "0"); s.Advance(time.Second) },
+		"message":      func(_ context.Context, s *shop) { s.expect("b", "tell:a:x,sum count:x", "0"); s.Advance(time.Second) },
 		"Atomically": func(ctx context.Context, s *shop) {
 			if err := cajun.Atomically(ctx, s.Client(), func(ctx context.Context) error { return s.call(ctx, "a", "x sum") }); err != nil {
 				s.t.Error(err)
@@ -106,6 +103,34 @@ func TestChangeOfReadIsNeverStored(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestChangeOfReadBetweenWritesOfTransaction(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := open(t, 1, plain, asInProduction())
+		s.expect("a", "pad:100 count:x", "0")
+		s.expect("b", "call:a:x,sum ask:a:forbidden,sum call:a:x,sum count:x", "0")
+		s.Kill(0)
+		s.Restart(0)
+		s.expect("a", "count:forbidden", "0")
+	})
+}
+
+func TestReadThatHasChangedIsComparedFromThenOn(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		s := open(t, 1, plain, asInProduction())
+		s.expect("a", "pad:100 count:x", "0")
+		s.expect("b", "pad:100 count:x", "0")
+		s.read("a", "forbidden sum")
+		s.expect("a", "x count:forbidden", "0")
+
+		for _, key := range []string{"a", "b"} {
+			_, err := s.sneak.Call(t.Context(), s.pid(key), wrapperspb.String("forbidden sum"))
+			if connect.CodeOf(err) != connect.CodeFailedPrecondition {
+				t.Errorf("the read of %s returns %v", key, err)
+			}
+		}
+	})
 }
 
 // TestReadDetachesAlias checks that writes through an alias are stored, although a read has taken its memory out of the state.
