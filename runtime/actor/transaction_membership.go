@@ -43,7 +43,7 @@ func isUndeclaredOneWay(o *rpc.Call) bool {
 // deferUndeclared makes a stored message of an undeclared one-way call, if the turn can be rolled back. The message is EXACTLY_ONCE,
 // because it is retried, and its handler does not expect duplicates.
 func (t *Turn) deferUndeclared(o *rpc.Call) *rpc.Failure {
-	if !isUndeclaredOneWay(o) || !t.canRollBack() {
+	if !isUndeclaredOneWay(o) || t.sendsAtOnce(o) {
 		return nil
 	}
 
@@ -56,6 +56,40 @@ func (t *Turn) deferUndeclared(o *rpc.Call) *rpc.Failure {
 		return rpc.FailedPrecondition("%s was not called, because the message has to be stored with the transaction of its sender, and "+
 			"node %s has no state store: start it with WithState%s", o.Method.Path(), n.Node, adviceToDeclare(o.Method))
 	}
+	return nil
+}
+
+// sendsAtOnce reports whether an undeclared one-way call is sent without a commit, and notes that for refuseLateTransaction.
+func (t *Turn) sendsAtOnce(o *rpc.Call) bool {
+	if t.canRollBack() {
+		return false
+	}
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.beginsTransaction { // in another goroutine of the handler
+		return false
+	}
+	t.sentAtOnce = o.Method
+	return true
+}
+
+// refuseLateTransaction refuses a call that would begin a transaction after sendsAtOnce. A rollback would not take the one-way call back,
+// and a conflict would repeat it.
+func (t *Turn) refuseLateTransaction(o *rpc.Call) *rpc.Failure {
+	c := t.call
+	canCommit := c.activation.shard.node.journal != nil
+	if !canCommit || c.method.spec.Options.NoSideEffects || t.canRollBack() {
+		return nil
+	}
+
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if sent := t.sentAtOnce; sent != nil {
+		return rpc.FailedPrecondition("%s was not called, because it would begin a transaction, and %s has already sent %s, which each "+
+			"attempt would send again: send it after this call%s", o.Method.Path(), c.method.spec.Path(), sent.Path(), adviceToDeclare(sent))
+	}
+	t.beginsTransaction = true
 	return nil
 }
 

@@ -106,10 +106,13 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, fail
 	}
 	o.Chain = append(slices.Clip(t.call.Chain), a.path())
-	if joins {
-		return t.enlist(o)
+	if !joins {
+		return nil, nil
 	}
-	return nil, nil
+	if fail := t.refuseLateTransaction(o); fail != nil {
+		return nil, fail
+	}
+	return t.enlist(o)
 }
 
 // senderName returns the name of the actor in its one-way calls.

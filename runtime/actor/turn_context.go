@@ -42,6 +42,10 @@ type Turn struct {
 	ended  bool
 	// hasCalledOut is true if a hook has made a call with side effects, which nothing takes back.
 	hasCalledOut bool
+	// A turn that cannot roll back either begins a transaction, or sends undeclared one-way calls at once. sentAtOnce is the method of the
+	// latest such call, or nil.
+	beginsTransaction bool
+	sentAtOnce        *rpc.Method
 	// shown is the result of Deadline for the deadline shownAt. Two conversions could differ in their wall times.
 	shownAt mono.Time
 	shown   time.Time

@@ -23,7 +23,7 @@ import (
 var (
 	roomyEchoes = &cajun.Kind{Name: "probe.v1.RoomyEcho", Shards: 8}
 	roomyCall   = cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](roomyEchoes, "Echo", cajun.MethodOptions{})
-	roomyNote   = cajun.NewOneWay[*probev1.EchoRequest](roomyEchoes, "Note", cajun.MethodOptions{})
+	roomyNote   = cajun.NewOneWay[*probev1.EchoRequest](roomyEchoes, "Note", cajun.MethodOptions{Delivery: cajun.AtMostOnce})
 )
 
 // newRoomyWorld is newWorld with nodes that also host roomyEchoes.

@@ -231,6 +231,26 @@ func TestUndeclaredOneWayCallWithoutRollback(t *testing.T) {
 	})
 }
 
+func TestNoTransactionAfterOneWayCallSentAtOnce(t *testing.T) {
+	runWithClerks(t, func(w *world, k *clerks) {
+		ran := new(atomic.Int64)
+		announce := k.send(k.tell, "herald", counted(ran))
+		pay := call("payee", add(1))
+		for _, path := range []handler{pay, k.call(k.do, "b", pay)} {
+			w.wantRefusal(w.from(w.ctx, w.entry, k.call(k.do, "a", announce, path)), "has already sent test.Clerk/Tell")
+		}
+		w.wantCount(ran, 2)
+		w.want("payee", 0, "")
+
+		w.check(w.from(w.ctx, w.entry, k.call(k.do, "a", pay, announce)))
+		w.check(w.from(w.ctx, w.entry, k.call(k.do, "a", k.send(k.hint, "herald", counted(ran)), pay)))
+		w.check(w.from(w.ctx, w.entry, k.call(k.do, "a", announce, k.call(k.try, "b"))))
+		w.check(w.from(w.ctx, w.entry, k.call(k.get, "a", announce, read("payee"))))
+		w.wantCount(ran, 4)
+		w.want("payee", 2, "")
+	})
+}
+
 func TestStatelessClusterNeedsNoStore(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		c := newMixedCluster(t)
