@@ -351,6 +351,9 @@ func TestOperatorsGetNamesOfRunningProgram(t *testing.T) {
 		for _, k := range cluster.GetKinds() {
 			k.Names = nil
 		}
+		for _, q := range actor.GetQueues() {
+			q.Waiting = nil // nobody sees it: a client only returns it with a clear, for which it names the stored queue
+		}
 		text := fmt.Sprint(n.Renamed(request, actor), n.Renamed(nil, cluster))
 		for name, want := range map[string]bool{"b.Shop": true, "Collect2": true, "Doom2": true, "Book2": true, "a.Shop": false, "Collect1": false, "Doom1": false, "Book1": false} {
 			if strings.Contains(text, `"`+name+`"`) != want {
