@@ -1,4 +1,5 @@
-// Package flat measures, copies, encodes and decodes small messages at a fraction of the cost of package proto, with the same results.
+// Package flat measures, copies, encodes and decodes small messages at a fraction of the cost of package proto, with the same results. A
+// copy is what another node would decode.
 //
 // Package proto spends several hundred instructions on a message before it reads the first field, and each Size writes to the message.
 // That is most of the work for the usual request, which is flat: it has only numbers, strings and bytes without presence. A Codec reads
@@ -21,12 +22,17 @@ type Codec struct {
 	typeOf func() protoreflect.MessageType
 	once   sync.Once
 	layout layout
+	traits traits
 }
 
 // NewCodec returns the Codec for a type. It calls typeOf at its first use, so it can run during the initialization of packages.
 func NewCodec(typeOf func() protoreflect.MessageType) *Codec { return &Codec{typeOf: typeOf} }
 
-func (c *Codec) prepare() { c.layout = layoutOf(c.typeOf()) }
+func (c *Codec) prepare() {
+	typ := c.typeOf()
+	c.layout = layoutOf(typ)
+	c.traits = traitsOf(typ)
+}
 
 // open returns the layout of a flat message, and the address of its struct. The address is nil for other messages.
 func (c *Codec) open(m proto.Message) (*layout, unsafe.Pointer) {
@@ -66,20 +72,6 @@ func (c *Codec) Size(m proto.Message) int {
 		}
 	}
 	return size
-}
-
-// Clone is proto.Clone.
-func (c *Codec) Clone(m proto.Message) proto.Message {
-	l, from := c.open(m)
-	if from == nil {
-		return proto.Clone(m)
-	}
-
-	clone, to := l.newMessage()
-	for i := range l.fields {
-		l.fields[i].copy(to, from)
-	}
-	return clone
 }
 
 // Append is options.MarshalAppend. The encoding of a flat message does not depend on the options.

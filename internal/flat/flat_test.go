@@ -113,15 +113,37 @@ func compare(t *testing.T, c *Codec, m proto.Message) {
 	if got, want := c.Size(m), proto.Size(m); got != want {
 		t.Fatalf("%T %v: size %d, want %d", m, m, got, want)
 	}
-	if got, want := c.Clone(m), proto.Clone(m); !proto.Equal(got, want) {
-		t.Fatalf("%T: clone %v, want %v", m, got, want)
-	}
+	compareCopies(t, c, m)
 
 	options := proto.MarshalOptions{Deterministic: true}
 	got, err := c.Append(options, []byte("before"), m)
 	want, wantErr := options.MarshalAppend([]byte("before"), m)
 	if !bytes.Equal(got, want) || textOf(err) != textOf(wantErr) {
 		t.Fatalf("%T %v: encoded as %x, %v; want %x, %v", m, m, got, err, want, wantErr)
+	}
+}
+
+// compareCopies compares encodings, because proto.Equal takes -0.0 for 0.0 in some fields.
+func compareCopies(t *testing.T, c *Codec, m proto.Message) {
+	t.Helper()
+	options := proto.MarshalOptions{Deterministic: true}
+	want, wantErr := options.Marshal(m)
+	checkErr := c.Check(m)
+	copied, copyErr := c.Copy(m)
+	if (checkErr == nil) != (wantErr == nil) || (copyErr == nil) != (wantErr == nil) {
+		t.Fatalf("%T %v: Check returns %v, and Copy %v; want %v", m, m, checkErr, copyErr, wantErr)
+	}
+	if wantErr != nil {
+		if got := c.Clone(m); !proto.Equal(got, proto.Clone(m)) && !proto.Equal(got, m) {
+			t.Fatalf("%T: clone %v, want %v", m, got, m)
+		}
+		return
+	}
+
+	for _, clone := range []proto.Message{copied, c.Clone(m), Clone(m)} {
+		if got, _ := options.Marshal(clone); !bytes.Equal(got, want) {
+			t.Fatalf("%T: copy %v, want %v", m, clone, m)
+		}
 	}
 }
 
@@ -238,8 +260,24 @@ func BenchmarkFlat(b *testing.B) {
 			})
 		}
 		run("size", func() { c.Size(m) })
-		run("clone", func() { c.Clone(m) })
+		run("copy", func() { _, _ = c.Copy(m) })
 		run("encode", func() { encoded, _ = c.Append(proto.MarshalOptions{}, encoded[:0], m) })
 		run("decode", func() { _, _ = c.Decode(typ, encoded) })
 	}
+}
+
+// BenchmarkCopyOfNested shows what the check of a message costs that is not flat.
+func BenchmarkCopyOfNested(b *testing.B) {
+	m := &formsv1.Mixed{State: "account-1234", Nested: &formsv1.Scalars{String_: "ann", Int64: 7}, Numbers: []int32{1, 2, 3}}
+	c := codecOf(m)
+	b.Run("proto.Clone", func(b *testing.B) {
+		for b.Loop() {
+			proto.Clone(m)
+		}
+	})
+	b.Run("Copy", func(b *testing.B) {
+		for b.Loop() {
+			_, _ = c.Copy(m)
+		}
+	})
 }

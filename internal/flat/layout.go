@@ -50,10 +50,8 @@ const (
 	formInt32
 	formSint32
 	formBits32
-	formFloat
 	formSint64
 	formBits64
-	formDouble
 	formString
 	formBytes
 )
@@ -104,13 +102,13 @@ func newField(d protoreflect.FieldDescriptor, offset uintptr) field {
 		protoreflect.Uint32Kind:   {form: formBits32, wire: protowire.VarintType},
 		protoreflect.Fixed32Kind:  {form: formBits32, wire: protowire.Fixed32Type},
 		protoreflect.Sfixed32Kind: {form: formBits32, wire: protowire.Fixed32Type},
-		protoreflect.FloatKind:    {form: formFloat, wire: protowire.Fixed32Type},
+		protoreflect.FloatKind:    {form: formBits32, wire: protowire.Fixed32Type},
 		protoreflect.Int64Kind:    {form: formBits64, wire: protowire.VarintType},
 		protoreflect.Sint64Kind:   {form: formSint64, wire: protowire.VarintType},
 		protoreflect.Uint64Kind:   {form: formBits64, wire: protowire.VarintType},
 		protoreflect.Fixed64Kind:  {form: formBits64, wire: protowire.Fixed64Type},
 		protoreflect.Sfixed64Kind: {form: formBits64, wire: protowire.Fixed64Type},
-		protoreflect.DoubleKind:   {form: formDouble, wire: protowire.Fixed64Type},
+		protoreflect.DoubleKind:   {form: formBits64, wire: protowire.Fixed64Type},
 		protoreflect.StringKind:   {form: formString, wire: protowire.BytesType},
 		protoreflect.BytesKind:    {form: formBytes, wire: protowire.BytesType},
 	}[d.Kind()]
@@ -137,6 +135,25 @@ func (l *layout) hasOthers(p unsafe.Pointer) bool {
 	return false
 }
 
+// clone returns a copy of the flat message at p.
+func (l *layout) clone(p unsafe.Pointer) proto.Message {
+	clone, to := l.newMessage()
+	for i := range l.fields {
+		l.fields[i].copy(to, p)
+	}
+	return clone
+}
+
+// hasValidText reports whether all strings of the flat message at p are UTF-8.
+func (l *layout) hasValidText(p unsafe.Pointer) bool {
+	for i := range l.fields {
+		if f := &l.fields[i]; f.form == formString && !utf8.ValidString(*at[string](p, f)) {
+			return false
+		}
+	}
+	return true
+}
+
 // at returns the address of a field of the struct at p.
 func at[T any](p unsafe.Pointer, f *field) *T { return (*T)(unsafe.Add(p, f.offset)) }
 
@@ -149,7 +166,7 @@ func (f *field) load(p unsafe.Pointer) uint64 {
 		return uint64(*at[int32](p, f))
 	case formSint32:
 		return protowire.EncodeZigZag(int64(*at[int32](p, f)))
-	case formBits32, formFloat:
+	case formBits32:
 		return uint64(*at[uint32](p, f))
 	case formSint64:
 		return protowire.EncodeZigZag(*at[int64](p, f))
@@ -166,7 +183,7 @@ func (f *field) store(p unsafe.Pointer, v uint64) {
 	switch f.form {
 	case formBool:
 		*at[bool](p, f) = protowire.DecodeBool(v)
-	case formInt32, formBits32, formFloat:
+	case formInt32, formBits32:
 		*at[uint32](p, f) = uint32(v)
 	case formSint32:
 		*at[int32](p, f) = int32(protowire.DecodeZigZag(v & math.MaxUint32))
@@ -186,10 +203,6 @@ func (f *field) copy(to, from unsafe.Pointer) {
 		copyValue[uint32](f, to, from)
 	case formSint64, formBits64:
 		copyValue[uint64](f, to, from)
-	case formFloat:
-		copyValue[float32](f, to, from)
-	case formDouble:
-		copyValue[float64](f, to, from)
 	case formString:
 		copyValue[string](f, to, from)
 	case formBytes:
@@ -197,13 +210,7 @@ func (f *field) copy(to, from unsafe.Pointer) {
 	}
 }
 
-// copyValue leaves out zeros, because proto.Clone turns -0.0 into 0.0.
-func copyValue[T comparable](f *field, to, from unsafe.Pointer) {
-	var zero T
-	if v := *at[T](from, f); v != zero {
-		*at[T](to, f) = v
-	}
-}
+func copyValue[T any](f *field, to, from unsafe.Pointer) { *at[T](to, f) = *at[T](from, f) }
 
 // cloneBytes returns nil for no bytes. It is cheaper than bytes.Clone.
 func cloneBytes(b []byte) []byte {

@@ -108,8 +108,8 @@ func (s *Shard) arrive(known LocalMethod, o *rpc.Call) (*call, *rpc.Failure) {
 	return c, nil
 }
 
-// takeRequest gives the call a request that it may keep. That is a copy, unless the method is immutable, so that local and remote actors
-// behave alike. The same holds for the reply.
+// takeRequest gives the call a request that it may keep. That is a copy, unless the method is immutable, and one that cannot be encoded
+// is refused. So local and remote actors behave alike. The same holds for the reply.
 func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 	spec := c.method.spec
 	req := o.Request
@@ -129,6 +129,7 @@ func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 		c.extras().converts = true
 	}
 
+	var err error
 	switch {
 	case req == nil:
 		c.req = c.method.newRequest()
@@ -142,7 +143,12 @@ func (c *call) takeRequest(o *rpc.Call) *rpc.Failure {
 				o.Method.Path(), spec.Path(), err)
 		}
 	case c.copyReply || spec.Options.KeyField != 0:
-		c.req = spec.RequestCodec.Clone(req)
+		c.req, err = spec.RequestCodec.Copy(req)
+	default:
+		err = spec.RequestCodec.Check(req)
+	}
+	if err != nil {
+		return rpc.UnencodableRequest(o.Method, err)
 	}
 
 	rpc.FillKeyField(spec, o.Key, c.req)

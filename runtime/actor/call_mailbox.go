@@ -7,7 +7,6 @@ import (
 	"sync"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/invariant"
@@ -79,7 +78,7 @@ func (s *Shard) deliver(key string, c *call) *rpc.Failure {
 		}
 	}
 	if c.needsRequestCopy() {
-		c.extras().requestCopy = proto.Clone(c.req)
+		c.extras().requestCopy = c.method.spec.RequestCodec.Clone(c.req)
 	}
 
 	if c.task.Kind == link.TaskImport && s.drainMayAwaitImport() {
@@ -113,7 +112,7 @@ func (c *call) readRequest(key string) *rpc.Failure {
 	} else if c.Level == guarantee.ExactlyOnce && c.isDeduplicated {
 		p, err := journal.PrintRequest(c.method.identity(), c.printedTask(), c.req, c.callKey != "")
 		if err != nil {
-			return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", c.method.spec.Path(), err)
+			return rpc.UnencodableRequest(c.method.spec, err)
 		}
 		x := c.extras()
 		x.hash = p.Hash

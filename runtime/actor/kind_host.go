@@ -271,8 +271,6 @@ type hostedMethod struct {
 	lane *admission.Lane
 	// metrics counts the calls. It is nil without metrics.
 	metrics *telemetry.MethodCounters
-	// mayBeInvalid reports whether protobuf can refuse to encode a reply, because of its type.
-	mayBeInvalid func() bool
 	// replyCycles searches the replies. It returns nil if their type cannot have a cycle.
 	replyCycles func() *sharing.Finder
 	// hasRows is true if the kind has collections.
@@ -291,9 +289,6 @@ func newHostedMethod(h Handler) *hostedMethod {
 	processors := int32(runtime.GOMAXPROCS(0))
 	m := &hostedMethod{
 		Handler: h, inline: inlinePolicy{limit: processors}, joinedInline: inlinePolicy{limit: processors},
-		mayBeInvalid: sync.OnceValue(func() bool {
-			return canBeInvalid(h.spec.Reply().Descriptor(), make(map[protoreflect.FullName]bool))
-		}),
 		replyCycles: sync.OnceValue(func() *sharing.Finder {
 			if !isRecursive(h.spec.Reply().Descriptor(), make(map[protoreflect.FullName]bool)) {
 				return nil
@@ -327,24 +322,5 @@ func isRecursive(m protoreflect.MessageDescriptor, visited map[protoreflect.Full
 		}
 	}
 	visited[m.FullName()] = false
-	return false
-}
-
-// canBeInvalid reports whether protobuf can refuse to encode a message of the type. It refuses text
-// that is not UTF-8 and missing required fields.
-func canBeInvalid(m protoreflect.MessageDescriptor, seen map[protoreflect.FullName]bool) bool {
-	if seen[m.FullName()] {
-		return false
-	}
-	seen[m.FullName()] = true
-	if m.RequiredNumbers().Len() > 0 || m.ExtensionRanges().Len() > 0 {
-		return true
-	}
-	for i := range m.Fields().Len() {
-		f := m.Fields().Get(i)
-		if f.Kind() == protoreflect.StringKind || (f.Message() != nil && canBeInvalid(f.Message(), seen)) {
-			return true
-		}
-	}
 	return false
 }

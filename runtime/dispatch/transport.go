@@ -259,9 +259,7 @@ func (s *unaryStream) Receive(msg any) error {
 	if got == nil {
 		got = new(emptypb.Empty) // one-way methods have no reply
 	}
-	proto.Reset(reply)
-	proto.Merge(reply, got)
-	return nil
+	return copyMessage(reply, got)
 }
 
 // await waits for the request.
@@ -388,13 +386,8 @@ func (s *eventStream) Close() error {
 	return err
 }
 
-// copyMessage makes to equal to from. The Go types of the messages can differ.
+// copyMessage makes to equal to from. The Go types of the messages can differ. proto.Merge would turn -0.0 into 0.0.
 func copyMessage(to, from proto.Message) error {
-	if to.ProtoReflect().Type() == from.ProtoReflect().Type() {
-		proto.Reset(to)
-		proto.Merge(to, from)
-		return nil
-	}
 	if err := rpc.Recode(to, from); err != nil {
 		return rpc.UnreadableReply(err).Err()
 	}

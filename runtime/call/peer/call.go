@@ -156,7 +156,7 @@ func (r *request) encode(c *rpc.Call, now mono.Time) *rpc.Failure {
 
 	payload, err := c.Method.RequestCodec.Append(proto.MarshalOptions{}, append(r.buffer[:0], c.Payload...), c.Request)
 	if err != nil {
-		return rpc.Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", c.Method.Path(), err)
+		return rpc.UnencodableRequest(c.Method, err)
 	}
 	r.buffer = payload
 

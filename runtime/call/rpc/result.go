@@ -147,6 +147,11 @@ func Unreadable(err error) *Failure {
 	return Refuse(connect.CodeInternal, "a message cannot be read: %v", err)
 }
 
+// UnencodableRequest returns the failure of a call whose request protobuf refuses.
+func UnencodableRequest(m *Method, err error) *Failure {
+	return Refuse(connect.CodeInvalidArgument, "the request of %s cannot be encoded: %v", m.Path(), err)
+}
+
 // UnreadableReply returns the failure of a call whose reply cannot be decoded. The handler has run.
 func UnreadableReply(err error) *Failure {
 	return Unreadable(err).WithOutcome(guarantee.MaybeExecuted)
