@@ -282,20 +282,23 @@ func (a *activation) isReady() bool {
 	return isActive && a.unsharedTurns.Load() == 0 && !a.mayNeedStore()
 }
 
-// findOriginal returns the call that c repeats, if that call is running or queued. The caller holds
-// a.mu.
+// findOriginal returns the call that c repeats, if that call is running or queued. Of several queued calls with one idempotency key, it
+// is the one with the most time left, because the others may be refused for lack of time. The caller holds a.mu.
 func (a *activation) findOriginal(c *call) *call {
 	invariant.Held(&a.mu)
 
 	if a.current != nil && c.isRepeatOf(a.current) && a.current.state.Load() != callDone {
 		return a.current
 	}
+
+	var original *call
 	for q := a.head; q != nil; q = q.next {
-		if c.isRepeatOf(q) && q.state.Load() == callQueued {
-			return q
+		isMatch := c.isRepeatOf(q) && q.state.Load() == callQueued
+		if isMatch && (original == nil || original.deadline.Before(q.deadline)) {
+			original = q
 		}
 	}
-	return nil
+	return original
 }
 
 // nextWork returns what the activation does next, and the next call if that is a turn.

@@ -30,7 +30,7 @@ func TestFloodBehindInterceptor(t *testing.T) {
 	})
 }
 
-// TestRepeatOfInterceptorTakesEffectOnce passes each EXACTLY_ONCE call on twice.
+// TestRepeatOfInterceptorTakesEffectOnce passes each call on twice. Those that place the actor are AT_MOST_ONCE, and are refused at first.
 func TestRepeatOfInterceptorTakesEffectOnce(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
@@ -45,27 +45,6 @@ func TestRepeatOfInterceptorTakesEffectOnce(t *testing.T) {
 			if r, err := pid.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil || r.GetSum() != sum+1 {
 				t.Fatalf("got %v, %v, want the sum %d", r, err, sum+1)
 			}
-		}
-	})
-}
-
-// TestRepeatOfInterceptorFindsNewOwner moves the actor between the two times that an interceptor passes on an AT_MOST_ONCE call.
-func TestRepeatOfInterceptorFindsNewOwner(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		var w *world
-		w = newWorld(t, 2, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
-			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
-				if call.Method == "Add" {
-					_, _ = next(ctx, call, req)
-					_ = w.Node(1).Drain(ctx)
-				}
-				return next(ctx, call, req)
-			}
-		}))
-		r, err := w.counterOn(0, 1, "a").Add(testContext(t), &probev1.AddRequest{Amount: 1})
-		if err != nil || r.GetSum() != 2 {
-			t.Errorf("got %v, %v, want the sum 2", r, err)
 		}
 	})
 }

@@ -9,6 +9,8 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/types/known/wrapperspb"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
@@ -180,6 +182,37 @@ func TestRefusalAfterResend(t *testing.T) {
 		l.timeout = 3 * time.Second
 		if r := l.run(t); r.refused-r.quickly < capacity || r.failed > 0 {
 			t.Errorf("%v, want only successes, and many refusals after a wait", r)
+		}
+	})
+}
+
+// TestRetryOutlivesRefusalOfEarlierCall repeats the key of a call that has timed out, and still waits in a deep mailbox.
+func TestRetryOutlivesRefusalOfEarlierCall(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		client := newWorld(t, 1, hostClerk()).Client()
+		call := func(ctx context.Context, takes, timeout time.Duration) error {
+			ctx, cancel := context.WithTimeout(ctx, timeout)
+			defer cancel()
+			_, err := clerkServe.Call(ctx, cajun.NewPid(client, clerkKind, "busy"), wrapperspb.Int64(int64(takes)))
+			return err
+		}
+		var others sync.WaitGroup
+		defer others.Wait()
+		begin := func(calls int, takes time.Duration) {
+			for range calls {
+				others.Go(func() { _ = call(t.Context(), takes, time.Minute) })
+			}
+			during(time.Second)
+		}
+
+		begin(200, 4*time.Millisecond) // the node learns the usual time
+		begin(1, 6*time.Second)
+		keyed := cajun.WithIdempotencyKey(t.Context(), "k")
+		wantOutcome(t, call(keyed, 0, time.Second), guarantee.MaybeExecuted)
+		begin(20, 25*time.Millisecond)
+		if err := call(keyed, 0, time.Minute); err != nil {
+			t.Error(err)
 		}
 	})
 }
