@@ -14,6 +14,8 @@ import (
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
+	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // This file has cancellations in actors with several processes or dead letters.
@@ -116,6 +118,40 @@ func TestCancelReachesArchive(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestStartWaitsWhileCancelReadsArchive makes these reads slow, as many dead letters do. See docs/known-issues.md.
+func TestStartWaitsWhileCancelReadsArchive(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		const n = journal.ResidentDeadProcesses + journal.MaxChanges // it takes several reads
+		var isSlow atomic.Bool
+		store := statetest.Wrap(memstate.New(), statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {
+			if isSlow.Load() && call.Method == statetest.Rows {
+				time.Sleep(3 * time.Second)
+			}
+			return nil
+		}})
+		s := newServices()
+		_, pid := startOne(t, func(p *process) error {
+			return p.Step("charge", func(context.Context, string) error {
+				s.call("charged", "")
+				return cajun.Final(errBusy)
+			})
+		}, cajun.WithState(store))
+		for range n - 1 {
+			begin(t, pid, 1)
+		}
+		s.want(t, 10*time.Second, map[string]int{"charged": n})
+
+		isSlow.Store(true)
+		if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
+			t.Fatal(err)
+		}
+		begin(t, pid, 1)
+		s.want(t, 2*time.Second, map[string]int{"charged": n})
+		isSlow.Store(false)
+		s.want(t, 10*time.Second, map[string]int{"charged": n + 1})
+	})
 }
 
 func TestCancelOfDeadLetterWithKey(t *testing.T) {

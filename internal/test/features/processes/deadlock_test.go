@@ -242,6 +242,36 @@ func TestDeadlockWarningNamesCycle(t *testing.T) {
 	}
 }
 
+// TestDeadlockOfBegunProcessesIsOnlyLogged has two processes whose steps wait for each other by their idempotency keys.
+func TestDeadlockOfBegunProcessesIsOnlyLogged(t *testing.T) {
+	fakeTime(t, func(t *testing.T) {
+		log := new(lockedLog)
+		m := newMarket(t, cajun.WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+		requests := make(map[string]*wrappedInt)
+		call := func(ctx context.Context, from cajun.Caller, key string) error {
+			_, err := trader(from, key, "Ask").Call(cajun.WithIdempotencyKey(ctx, "only"), requests[key])
+			return err
+		}
+		for key, other := range map[string]string{"a": "b", "b": "a"} {
+			requests[key] = m.add(after(time.Second, func(p *process) error {
+				return p.With(cajun.StepOptions{Timeout: 3 * time.Second}).Step("call", func(ctx context.Context, _ string) error {
+					return call(ctx, p, other)
+				})
+			}))
+		}
+		for key := range requests {
+			go func() { _ = call(t.Context(), m.Client(), key) }()
+		}
+		time.Sleep(soon)
+
+		log.mu.Lock()
+		defer log.mu.Unlock()
+		if !strings.Contains(log.text.String(), "all of them have begun") {
+			t.Errorf("the log is:\n%s", log.text.String())
+		}
+	})
+}
+
 // lockedLog is a log that several nodes write.
 type lockedLog struct {
 	mu   sync.Mutex
@@ -388,6 +418,39 @@ func TestWaitsWithoutDeadlock(t *testing.T) {
 				m := newMarket(t, mode)
 				c.start(m)
 				m.want(long+soon, c.succeeded, 0)
+			})
+		})
+	}
+}
+
+// TestUndetectedDeadlocks has cycles with a wait that the detector cannot follow. See docs/known-issues.md.
+func TestUndetectedDeadlocks(t *testing.T) {
+	for name, start := range map[string]func(m *market){
+		"Wait": func(m *market) {
+			m.start("a", "Ask", func(p *process) error {
+				cajun.Wait(p, "answer", day, approved)
+				return nil
+			})
+			m.start("b", "Ask", m.awaits("a", "Ask", returns)) // only then would it give the answer
+		},
+		"step with its own cancellation": func(m *market) {
+			request := m.add(returns)
+			m.start("a", "Ask", func(p *process) error {
+				return p.With(cajun.StepOptions{Timeout: 3 * time.Second}).Step("call", func(ctx context.Context, key string) error {
+					ctx, cancel := context.WithCancel(ctx)
+					defer cancel()
+					_, err := trader(p, "a", "Ask").Call(cajun.WithIdempotencyKey(ctx, key), request)
+					return err
+				})
+			})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			fakeTime(t, func(t *testing.T) {
+				m := newMarket(t)
+				start(m)
+				m.want(2*soon, 0, 0)
+				m.wantSkipped(1)
 			})
 		})
 	}
