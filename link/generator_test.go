@@ -56,14 +56,14 @@ func (g generator) frame() link.Frame {
 			Shard: uint32(g.number()), Epoch: g.number(),
 			Envelope: link.Envelope{
 				Level: guarantee.Level(g.IntN(4)), Hops: uint32(g.number()), Client: link.Client{Untimed: g.flag(), Crowded: g.flag()},
-				CallID: guarantee.CallID{Session: g.text(), Sequence: g.number(), Key: g.text()},
+				CallID: guarantee.CallID{Session: g.text(), Sequence: g.number(), Key: g.text()}, FromStep: g.flag(),
 			},
 			OneWay: g.flag(), Repeat: g.flag(),
 			Watermark: g.number(), Timeout: time.Duration(g.number()), Payload: g.data(),
 			Stream: g.flag(), StreamTimeout: time.Duration(g.number()),
 		}
 		if g.flag() {
-			r.Task = &link.Task{Kind: link.TaskKind(g.IntN(8)), Name: g.text(), After: time.Duration(g.number()), Every: time.Duration(g.number()), Sequence: g.number(), Due: int64(g.number()), Calendar: g.text(), Apart: g.IntN(2) == 0, HoldsMany: g.IntN(2) == 0, Awaited: g.IntN(2) == 0}
+			r.Task = &link.Task{Kind: link.TaskKind(g.IntN(8)), Name: g.text(), After: time.Duration(g.number()), Every: time.Duration(g.number()), Sequence: g.number(), Due: int64(g.number()), Calendar: g.text(), Apart: g.IntN(2) == 0, HoldsMany: g.IntN(2) == 0, Awaited: g.IntN(2) == 0, Sender: g.number()}
 		}
 		for range g.IntN(4) {
 			r.Chain = append(r.Chain, g.text())
@@ -144,11 +144,11 @@ func toProto(f link.Frame) *linkv1.Batch {
 			Level: uint32(r.Level), OneWay: r.OneWay, CallSession: r.CallID.Session,
 			CallSequence: r.CallID.Sequence, CallKey: r.CallID.Key, Watermark: r.Watermark,
 			TimeoutNanos: int64(r.Timeout), Chain: r.Chain, Payload: r.Payload, Repeat: r.Repeat,
-			Hops: r.Hops, OpenBelow: r.OpenBelow, Untimed: r.Client.Untimed, Crowded: r.Client.Crowded,
+			Hops: r.Hops, OpenBelow: r.OpenBelow, Untimed: r.Client.Untimed, Crowded: r.Client.Crowded, FromStep: r.FromStep,
 			Headers: r.Headers, Stream: r.Stream, StreamTimeoutNanos: int64(r.StreamTimeout),
 		}
 		if e := r.Task; e != nil {
-			m.Task = &linkv1.Task{Kind: linkv1.Task_Kind(e.Kind), Name: e.Name, AfterNanos: int64(e.After), EveryNanos: int64(e.Every), Sequence: e.Sequence, DueNanos: e.Due, Calendar: e.Calendar, Apart: e.Apart, HoldsMany: e.HoldsMany, Awaited: e.Awaited}
+			m.Task = &linkv1.Task{Kind: linkv1.Task_Kind(e.Kind), Name: e.Name, AfterNanos: int64(e.After), EveryNanos: int64(e.Every), Sequence: e.Sequence, DueNanos: e.Due, Calendar: e.Calendar, Apart: e.Apart, HoldsMany: e.HoldsMany, Awaited: e.Awaited, Sender: e.Sender}
 		}
 		return &linkv1.Batch{Requests: []*linkv1.Request{m}}
 	case f.Response != nil:

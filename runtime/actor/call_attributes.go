@@ -13,6 +13,7 @@ type attributes struct {
 	callSession, callKey string
 	Level                guarantee.Level
 	Client               link.Client
+	FromStep             bool
 	Hops                 uint32
 	Chain                []string
 	Headers              map[string]string
@@ -20,8 +21,8 @@ type attributes struct {
 
 // attributesOf returns attributes that belong to one call.
 func attributesOf(e link.Envelope) *attributes {
-	return &attributes{callSession: e.CallID.Session, callKey: e.CallID.Key, Level: e.Level, Client: e.Client, Hops: e.Hops,
-		Chain: e.Chain, Headers: e.Headers}
+	return &attributes{callSession: e.CallID.Session, callKey: e.CallID.Key, Level: e.Level, Client: e.Client, FromStep: e.FromStep,
+		Hops: e.Hops, Chain: e.Chain, Headers: e.Headers}
 }
 
 // sharedAttributes has the latest attributes that can be compared cheaply.
@@ -32,7 +33,7 @@ func (s *sharedAttributes) of(e *link.Envelope, session string) *attributes {
 	isComparable := e.CallID.Key == "" && len(e.Chain) == 0 && len(e.Headers) == 0
 	if known := s.latest.Load(); isComparable && known != nil {
 		isSame := known.callSession == session && known.Level == e.Level && known.Client == e.Client && known.Hops == e.Hops
-		if isSame {
+		if isSame && known.FromStep == e.FromStep {
 			return known
 		}
 	}
@@ -57,5 +58,5 @@ func (c *call) setCallID(id guarantee.CallID) {
 }
 
 func (c *call) envelope() link.Envelope {
-	return link.Envelope{CallID: c.callID(), Level: c.Level, Client: c.Client, Hops: c.Hops, Chain: c.Chain, Headers: c.Headers}
+	return link.Envelope{CallID: c.callID(), Level: c.Level, Client: c.Client, FromStep: c.FromStep, Hops: c.Hops, Chain: c.Chain, Headers: c.Headers}
 }

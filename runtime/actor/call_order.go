@@ -20,7 +20,7 @@ import (
 //
 // The guarantee is FIFO order per sender and receiver: what one sender sends to one actor is handled in program order, also across
 // retries and handoffs. There is no order between senders, or between receivers. A sender is an actor, or else a node. For a stored
-// message, the receiver knows only the sender's shard (call.sender). docs/guarantees.md states the rules for users.
+// message, the mailbox knows only the sender's shard (call.sender). docs/guarantees.md states the rules for users.
 //
 // A call whose caller waits for the reply needs no protocol, because the caller's next call begins after it. Calls that wait at the
 // same time have no order, so the mailbox may reorder them (takeNext, takeRunningWork, putFirst). The protocol is for the three things
@@ -64,7 +64,7 @@ import (
 //     failed once more right before them (attempt.Order).
 //   - The calls of a turn overtake the messages of the same turn, because those leave with its commit.
 //   - Calls overtake accepted messages while messages are paused, or the actor is on hold after an import (messageBefore).
-//     A stored message then overtakes an accepted broadcast of its sender, too. That is a bug, see docs/known-issues.md.
+//     A stored message does not: the actor accepts it behind the broadcast of its sender (call.senderInInbox).
 //   - An actor that a transaction has locked runs only the calls of that transaction (nextWorkWhileLocked).
 //   - A follower overtakes if the order is a deadlock that no rollback resolves (call.letPass, follower.CountDeadlock).
 //     docs/limits.md lists these cases.
@@ -388,23 +388,39 @@ func (m *mailbox) insertInOrder(c *call) {
 	}
 }
 
-// followsOwnMessage reports whether a message of the actor to itself comes from the outbox, while an earlier one is retried in the
-// inbox. The actor then accepts it behind that one.
-func (c *call) followsOwnMessage() bool {
-	if !c.isOwn {
-		return false
+// senderInInbox returns the sender under which the actor accepts a message from an outbox, because an earlier one of the same actor waits
+// in the inbox. It is empty if the call follows nothing there. The earlier one can be:
+//
+//   - a message of the actor to itself that is retried;
+//   - a broadcast that waits for the end of a hold;
+//   - a message that was accepted for one of these reasons.
+func (c *call) senderInInbox() string {
+	d := c.activation.durable
+	namesSender := c.isMessage && c.task.Kind == link.TaskDeliver && c.task.Sender != 0
+	if d == nil || (!c.isOwn && !namesSender) {
+		return ""
 	}
 
-	d := c.activation.durable
-	own := d.tasks().OwnSender()
 	d.participant.Lock()
 	defer d.participant.Unlock()
+	if have := d.journal.Counts(); have.Inbox == 0 && have.Dead == 0 {
+		return ""
+	}
+
+	broadcaster, sender := journal.MessageSenders(c.callSession, c.task.Sender)
+	if c.isOwn {
+		sender = d.tasks().OwnSender()
+	}
+	isHeld := d.hold.Load() != nil
 	for _, row := range d.journal.Received {
-		if row.GetSender() == own {
-			return true
+		if row.GetSender() == sender || (isHeld && row.GetSender() == broadcaster) {
+			return sender
 		}
 	}
-	return d.tasks().FollowsLetter(own)
+	if d.tasks().FollowsLetter(sender) {
+		return sender
+	}
+	return ""
 }
 
 // loadFor loads the actor for a call from the mailbox, before its turn, because accepted messages may come first.

@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"cmp"
 	"fmt"
 
 	historyv1 "github.com/cajun-go/cajun/gen/cajun/history/v1"
@@ -161,7 +162,7 @@ func (c *call) ownMessage() (*statev1.Message, storedtask.Origin, *rpc.Failure) 
 	spec := c.method.spec
 	e := c.envelope()
 	id := c.idString()
-	from := storedtask.Origin{Sender: c.sender(), CallID: id}
+	from := storedtask.Origin{Sender: cmp.Or(c.senderInInbox(), c.sender()), CallID: id}
 	if c.isOwn {
 		from.Sender = c.activation.durable.tasks().OwnSender()
 	}

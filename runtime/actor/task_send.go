@@ -219,7 +219,7 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 		Shard:  kind.ShardOf(m.GetKey()),
 		Task: link.Task{
 			Kind: link.TaskKind(m.GetTask()), Name: m.GetTimer(), Every: time.Duration(m.GetEveryNanos()), Due: m.GetDueNanos(),
-			Calendar: m.GetCalendar(), Apart: attempt.IsAlone(d.Retry), HoldsMany: d.HoldsMany,
+			Calendar: m.GetCalendar(), Apart: attempt.IsAlone(d.Retry), HoldsMany: d.HoldsMany, Sender: outbox.SenderNumber(d.Sender),
 		},
 		Payload: m.GetPayload(), Repeat: d.Repeat, IsOwn: d.IsOwn,
 	}

@@ -21,8 +21,8 @@ import (
 //   - Before a call of a handler: Turn.Join. mayCarryWriteBehind has the exceptions.
 //   - Before any other write: group.Participant.Stage, without exceptions.
 //
-// Two sorts of callers keep what they have seen, and the actor cannot tell that from the call. The steps of workflows raise their level
-// (Dispatcher.prepare), and the watches of logs decide after their handler (call.storeForLog).
+// Two sorts of callers keep what they have seen. The steps of workflows say so (link.Envelope.FromStep), because their generated code may
+// lack the option. The watches of logs decide after their handler (call.storeForLog).
 
 // mayWriteBehind reports whether the turn of the call is a write-behind turn, unless its handler has further effects.
 func (c *call) mayWriteBehind() bool {
@@ -36,7 +36,7 @@ func (c *call) mayWriteBehind() bool {
 // isPlain reports whether the call runs a handler for a caller that is no step, and is neither stored nor deduplicated.
 func (c *call) isPlain() bool {
 	runsHandler := c.origin == originCaller && c.task.Kind == link.TaskCall && c.stores == nil && c.unfinished == nil
-	return runsHandler && !c.isMessage && !c.isDeduplicated
+	return runsHandler && !c.FromStep && !c.isMessage && !c.isDeduplicated
 }
 
 // mayShowWriteBehind reports whether the call may see unstored write-behind turns, and may show them in its result.

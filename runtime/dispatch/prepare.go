@@ -88,8 +88,10 @@ func (o *outgoing) join(ctx context.Context) (fail *rpc.Failure) {
 	isNested := turn != nil || scope != nil
 
 	if o.Task.Kind == link.TaskCall {
-		if o.target.showsWriteBehind && !isNested && isStep(ctx) {
-			o.Level = guarantee.ExactlyOnce // the workflow stores the result, so the actor must store what the call has seen or changed
+		isOfStep := !isNested && isStep(ctx)
+		o.FromStep = isOfStep && !spec.OneWay && !spec.Streams
+		if isOfStep && o.target.showsWriteBehind {
+			o.Level = guarantee.ExactlyOnce // this stores a one-way call, too, and a node of the protocol before ignores FromStep
 		}
 		if spec.OneWay && o.Level > guarantee.AtMostOnce {
 			o.Task.Kind = link.TaskAccept

@@ -1,6 +1,7 @@
 package journal
 
 import (
+	"encoding/binary"
 	"encoding/hex"
 	"strings"
 
@@ -48,6 +49,13 @@ func (it *items) UnhandledOf(caller string) uint64 {
 // BroadcastSender returns the sender of an accepted broadcast. hash stands for the key of that actor.
 func BroadcastSender(caller string, hash []byte) string {
 	return caller + "/" + hex.EncodeToString(hash)
+}
+
+// MessageSenders returns the senders of the accepted broadcasts and of the accepted messages of one actor. caller is its shard, and number
+// its link.Task.Sender.
+func MessageSenders(caller string, number uint64) (ofBroadcasts, ofMessages string) {
+	hash := binary.BigEndian.AppendUint64(nil, number)
+	return BroadcastSender(caller+broadcastSuffix, hash), BroadcastSender(caller, hash)
 }
 
 // IsSentBy reports whether the sender of an accepted message is this caller. A shard stands for all its actors, also in broadcasts.

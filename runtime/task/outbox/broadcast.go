@@ -3,6 +3,7 @@ package outbox
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
 	"fmt"
 	"maps"
 	"slices"
@@ -110,6 +111,9 @@ func senderHash(key string) []byte {
 	sum := sha256.Sum256([]byte(key))
 	return sum[:8]
 }
+
+// SenderNumber returns the link.Task.Sender of the actor with this key.
+func SenderNumber(key string) uint64 { return binary.BigEndian.Uint64(senderHash(key)) }
 
 // BroadcastSender returns the name under which the receivers of its broadcasts know an actor of the shard.
 func (o *Outbox) BroadcastSender(key string) string {

@@ -1,8 +1,11 @@
 package fanout
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,30 +28,60 @@ func (c *crowd) holdForImport(key string) {
 	}
 }
 
-// TestMessageBehindStoredSendAll keeps a receiver busy until it only stores the message of a SendAll. A later message follows that one,
-// unless the receiver is held. See "A message overtakes a SendAll at a held actor" in docs/known-issues.md.
+func (c *crowd) release(key string) {
+	_, err := bulk.Release(c.t.Context(), c.Client(), bulk.Actor(crowdv1cajun.StageKind, key))
+	if err != nil {
+		c.t.Fatal(err)
+	}
+}
+
+// postToBusyBob keeps bob busy until it only stores the message of a SendAll, which notes 1. The sender then tells it something.
+func (c *crowd) postToBusyBob(later function) {
+	var busy sync.WaitGroup
+	busy.Go(func() { _ = c.try("bob", rest(30_800)) }) // it outlasts its own timeout, and the first attempt of the SendAll
+	pass(100 * time.Millisecond)
+	c.run("room", steps(join("bob"), post(note(1)), tell("bob", later)))
+	pass(time.Minute)
+	busy.Wait()
+}
+
 func TestMessageBehindStoredSendAll(t *testing.T) {
-	for isHeld, order := range map[bool]int64{false: 12, true: 21} {
+	for _, isHeld := range []bool{false, true} {
 		onNodes(t, fmt.Sprint("held=", isHeld), func(t *testing.T, c *crowd) {
 			if isHeld {
 				c.holdForImport("bob")
 			}
-
-			var busy sync.WaitGroup
-			busy.Go(func() { _ = c.try("bob", rest(30_800)) }) // it outlasts its own timeout, and the first attempt of the SendAll
-			pass(100 * time.Millisecond)
-			c.run("room", steps(join("bob"), post(note(1)), tell("bob", note(2))))
-			pass(time.Minute)
-			busy.Wait()
+			c.postToBusyBob(note(2))
 
 			if isHeld {
-				c.run("bob", has(2))
-				_, err := bulk.Release(t.Context(), c.Client(), bulk.Actor(crowdv1cajun.StageKind, "bob"))
-				if err != nil {
-					t.Fatal(err)
-				}
+				c.run("bob", has(0))
+				c.release("bob")
 			}
-			c.run("bob", has(order))
+			c.run("bob", has(12))
 		})
 	}
+}
+
+// TestMessageThatHoldHasStoredKeepsItsPlace lets that message fail after the release. Only the later messages of its sender wait for it.
+func TestMessageThatHoldHasStoredKeepsItsPlace(t *testing.T) {
+	onNodes(t, "nodes", func(t *testing.T, c *crowd) {
+		var isMended atomic.Bool
+		c.holdForImport("bob")
+		c.postToBusyBob(steps(note(2), func(context.Context, *stage) error {
+			if !isMended.Load() {
+				return errors.New("not yet")
+			}
+			return nil
+		}))
+		c.release("bob")
+
+		c.run("room", tell("bob", note(4)))
+		c.run("ann", tell("bob", note(3)))
+		pass(time.Second)
+		c.run("bob", has(13))
+
+		isMended.Store(true)
+		pass(time.Minute)
+		c.run("bob", has(1324))
+	})
 }

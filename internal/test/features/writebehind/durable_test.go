@@ -181,6 +181,39 @@ func TestCallOfStepIsStored(t *testing.T) {
 	})
 }
 
+// TestStepWithOlderCodeSeesOnlyStoredTurns has a step whose generated code is from before the option store_within.
+func TestStepWithOlderCodeSeesOnlyStoredTurns(t *testing.T) {
+	older := &cajun.Kind{Name: kind}
+	for name, c := range map[string]struct {
+		options cajun.MethodOptions
+		stored  int64
+	}{
+		"Report": {cajun.MethodOptions{Delivery: guarantee.AtLeastOnce}, 11},
+		"Get":    {cajun.MethodOptions{Delivery: guarantee.AtLeastOnce, NoSideEffects: true}, 1},
+	} {
+		method := cajun.NewMethod[*move, *score](older, name, c.options)
+		for _, site := range []string{"local", "remote"} {
+			t.Run(name+"/"+site, func(t *testing.T) {
+				inWorld(t, 1, func(w *world) {
+					from := w.cluster.Node(0)
+					if site == "remote" {
+						from = w.cluster.Client()
+					}
+
+					w.leaveUnstored("a", 1)
+					w.start("b", func(p *cajun.Process[*room]) error {
+						return p.Step("call", func(ctx context.Context, _ string) error {
+							_, err := method.Call(ctx, cajun.NewPid(from, older, "a"), &move{Points: 10})
+							return err
+						})
+					})
+					w.wantStored("a", c.stored)
+				})
+			})
+		}
+	}
+}
+
 func TestWaitEndsWithStoredState(t *testing.T) {
 	inWorld(t, 1, func(w *world) {
 		var stored atomic.Int64

@@ -98,18 +98,9 @@ func (w *world) checkSendAllOrder() {
 				w.expectOrder(sendAllInOrder, a, b)
 			}
 		case [2]way{waySendAll, wayTell}, [2]way{wayTell, waySendAll}, [2]way{waySendAllLine, wayLine}, [2]way{wayLine, waySendAllLine}:
-			isKnownIssue := b.way == wayTell && w.mayPassInHold(a, b)
-			if !w.isBehindFailure(a) && !isKnownIssue {
+			if !w.isBehindFailure(a) {
 				w.expectOrder(sendAllInOrder, a, b)
 			}
 		}
 	}
-}
-
-// mayPassInHold reports whether b has run in a hold of its receiver, for whose end a may have waited. See "A message overtakes a SendAll at
-// a held actor" in docs/known-issues.md.
-func (w *world) mayPassInHold(a, b *request) bool {
-	return slices.ContainsFunc(w.holds[b.to], func(h *hold) bool {
-		return h.began < b.handler().id && b.handler().id < h.ended && h.released < a.handler().id
-	})
 }
