@@ -11,15 +11,14 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
 // This file logs the errors whose texts clients do not get.
 
 const (
-	// warnEvery is the shortest time between two warnings about one sort of errors of a method.
-	warnEvery = time.Minute
-	// maxSorts is how many sorts of errors of a method are told apart by their whole texts, within warnEvery. As many again are
+	// maxSorts is how many sorts of errors of a method are told apart by their whole texts, within a minute. As many again are
 	// told apart by their beginnings, because a text with a name in it would otherwise crowd out all others.
 	maxSorts = 100
 	// wholeText and beginning are the compared lengths, in bytes.
@@ -89,7 +88,7 @@ func (f *faults) reference(method string, code connect.Code, text string) (refer
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	w := f.byMethod[method]
-	if w == nil || time.Since(w.since) >= warnEvery {
+	if w == nil || time.Since(w.since) >= seldom.DefaultPause {
 		if f.byMethod == nil {
 			f.byMethod = make(map[string]*warnings)
 		}

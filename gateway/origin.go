@@ -7,8 +7,6 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -146,28 +144,10 @@ func checkOrigin(c *config, r *http.Request) error {
 func refusePage(c *config, r *http.Request, fault originFault, detail string) error {
 	text := fmt.Sprintf("the gateway refuses a page from the origin %.100q, whose request has the Host %.100q%s: %s",
 		r.Header.Get("Origin"), r.Host, detail, fault)
-	c.logger.Log(r.Context(), c.refusedPages.level(fault),
-		"a web page was refused; this warning appears once a minute for each reason", "error", text)
+	level := slog.LevelDebug
+	if c.refusedPages.Allow(fault) {
+		level = slog.LevelWarn
+	}
+	c.logger.Log(r.Context(), level, "a web page was refused; this warning appears once a minute for each reason", "error", text)
 	return refuse(connect.CodePermissionDenied, "%s", text)
-}
-
-// refusedPages has the time of the last warning for each reason.
-type refusedPages struct {
-	mu       sync.Mutex
-	warnedAt map[originFault]time.Time
-}
-
-// level returns the level at which to log a refusal.
-func (p *refusedPages) level(fault originFault) slog.Level {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-
-	if at, ok := p.warnedAt[fault]; ok && time.Since(at) < warnEvery {
-		return slog.LevelDebug
-	}
-	if p.warnedAt == nil {
-		p.warnedAt = make(map[originFault]time.Time)
-	}
-	p.warnedAt[fault] = time.Now()
-	return slog.LevelWarn
 }

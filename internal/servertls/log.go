@@ -3,21 +3,17 @@ package servertls
 import (
 	"crypto/tls"
 	"log/slog"
-	"sync"
-	"time"
-)
 
-// logPause is the minimum time between two warnings of a log. Clients can cause the warnings, for example by requests
-// for an unknown server name.
-const logPause = time.Minute
+	"github.com/cajun-go/cajun/internal/seldom"
+)
 
 // log logs a warning when the user's functions return no certificate.
 type log struct {
 	// server is the name of the server in the warnings.
 	server string
 	logger *slog.Logger
-	mu     sync.Mutex
-	last   time.Time
+	// warning is limited because clients can cause it, for example by requests for an unknown server name.
+	warning seldom.Warning
 }
 
 // Logged returns a copy of config that logs the errors of its functions. Clients get only "internal error", and
@@ -50,15 +46,9 @@ func (l *log) watch(config *tls.Config) *tls.Config {
 }
 
 func (l *log) note(function string, hello *tls.ClientHelloInfo, err error) {
-	if err == nil {
+	if err == nil || !l.warning.Allow() {
 		return
 	}
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if !l.last.IsZero() && time.Since(l.last) < logPause {
-		return
-	}
-	l.last = time.Now()
 	l.logger.Warn("the "+l.server+" has no certificate for a client", "function", function, "name", hello.ServerName,
 		"error", err)
 }

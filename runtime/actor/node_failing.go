@@ -1,11 +1,11 @@
 package actor
 
 import (
-	"maps"
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
 
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
 	"github.com/cajun-go/cajun/runtime/task/outbox"
 )
@@ -65,17 +65,12 @@ func (h *Hosted) countFailing() (lasting, stopped int) {
 	return lasting, stopped
 }
 
-// failingLog has the times of recent warnings by the kind and method that the work is for. So the program bounds its size.
-type failingLog map[codeName]time.Time
-
 // warnOfFailing logs one warning for each method whose work keeps failing, with the error of the oldest.
-func (sys *System) warnOfFailing(warned failingLog, now time.Time) {
-	maps.DeleteFunc(warned, func(_ codeName, at time.Time) bool { return now.Sub(at) >= failingPause })
-
+func (sys *System) warnOfFailing(warned *seldom.Warnings[codeName], now time.Time) {
 	unreported := make(map[codeName]outbox.Failing)
 	for f := range (Inspector{sys}).Failing {
 		name := codeName{f.Kind, f.Method}
-		if _, isRecent := warned[name]; isRecent || !f.IsLasting() {
+		if !f.IsLasting() || warned.IsRecent(name) {
 			continue
 		}
 		oldest, isKnown := unreported[name]
@@ -91,7 +86,7 @@ func (sys *System) warnOfFailing(warned failingLog, now time.Time) {
 	}
 
 	for name, f := range unreported {
-		warned[name] = now
+		warned.Allow(name) // begins its pause
 		fields := []any{"kind", f.Kind, "method", f.Method, "count", f.Count, "for", now.Sub(f.Since).Round(time.Second),
 			"attempts", f.Attempts, "error", f.Reason}
 		if sys.LogsKeys {

@@ -42,7 +42,6 @@ func New(c Config) *System {
 		members: membersRefresher{slot: make(slots.Slots, 1)},
 		places:  process.NewPlaces(), marks: maphash.MakeSeed(),
 		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}
-	n.watchdog.warned = make(map[codeName]time.Time)
 	n.handovers.init(n)
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }

@@ -1,13 +1,13 @@
 package actor
 
 import (
-	"maps"
 	"runtime"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/goroutines"
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
 )
@@ -26,9 +26,8 @@ const (
 	scanPause, maxScanPause = 5 * time.Second, 30 * time.Second
 	scanShare               = 200
 
-	// warningPause is the time between two warnings about the same code of a kind. maxWarnings bounds the warnings of one scan.
-	warningPause = time.Minute
-	maxWarnings  = 10
+	// maxWarnings bounds the warnings of one scan.
+	maxWarnings = 10
 
 	// A stack dump stops all goroutines, for a time that grows with their number. So does the pause after it.
 	minDumpPause, dumpPausePerGoroutine = 10 * time.Second, 5 * time.Millisecond
@@ -43,9 +42,8 @@ type watchdog struct {
 	dropped sync.Map
 
 	// Only System.watchCode uses the other fields. late has the code that was late at the latest scan, with true after its warning.
-	late map[*guard]bool
-	// warned has the times of recent warnings.
-	warned   map[codeName]time.Time
+	late     map[*guard]bool
+	warned   seldom.Warnings[codeName]
 	nextDump time.Time
 }
 
@@ -54,7 +52,7 @@ type codeName struct{ kind, name string }
 
 // watchCode scans the running actors until the node stops, so that no turn needs a timer. Each scan also warns of failing work.
 func (sys *System) watchCode() {
-	warned := make(failingLog)
+	warned := &seldom.Warnings[codeName]{Pause: failingPause}
 	for pause := scanPause; sleep.For(sys.Context, pause); {
 		now := time.Now()
 		overdue := sys.overdueCode(now)
@@ -150,8 +148,6 @@ func (a *activation) overdueName() string {
 // report counts the code that has become late since the previous scan, and warns of it as far as the limits allow. The other
 // warnings follow in later scans.
 func (w *watchdog) report(overdue []runningCode, now time.Time) {
-	maps.DeleteFunc(w.warned, func(_ codeName, at time.Time) bool { return now.Sub(at) >= warningPause })
-
 	late := make(map[*guard]bool)
 	unreported := make(map[codeName][]runningCode)
 	for _, code := range overdue {
@@ -165,7 +161,7 @@ func (w *watchdog) report(overdue []runningCode, now time.Time) {
 		late[code.guard] = isReported
 
 		name := codeName{code.activation.self.Kind(), code.name}
-		_, isRecent := w.warned[name]
+		isRecent := w.warned.IsRecent(name)
 		hasRoom := len(unreported) < maxWarnings || unreported[name] != nil
 		if !isReported && !isRecent && hasRoom {
 			unreported[name] = append(unreported[name], code)
@@ -186,7 +182,7 @@ func (w *watchdog) warn(unreported map[codeName][]runningCode, now time.Time) {
 	}
 
 	for name, runs := range unreported {
-		w.warned[name] = now
+		w.warned.Allow(name) // begins its pause
 		for _, code := range runs {
 			w.late[code.guard] = true
 		}

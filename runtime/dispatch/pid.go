@@ -2,7 +2,6 @@ package dispatch
 
 import (
 	"context"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -90,9 +89,7 @@ func (r Ref) refusal(ctx context.Context) error {
 
 // warnOfForeignContext logs a refusal at most once a minute, because programs often ignore the error of a one-way call.
 func (d *Dispatcher) warnOfForeignContext() {
-	now := time.Now().Unix()
-	last := d.warnedOfContext.Load()
-	if now-last >= 60 && d.warnedOfContext.CompareAndSwap(last, now) {
+	if d.contextWarning.Allow() {
 		d.Logger.Warn("an actor's call was not made, because it has a context that does not come from Cajun; " +
 			"pass the handler's context, or Self.Context()")
 	}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"time"
 
 	"connectrpc.com/connect/v2"
 
@@ -99,15 +98,8 @@ func (l Lives) surviving(seen seenLives) (rest Lives, isDeleted bool) {
 func (r *Reader) noteLives(u *Update) (isAnew bool) {
 	rest, isDeleted := r.read.Lives.surviving(u.lives)
 	if !isDeleted && rest != r.read.Lives {
-		warned := &r.feed.watches.warned
 		method := r.read.Method.Path()
-		now := time.Now()
-		last, hasWarned := warned.LoadOrStore(method, now)
-		mustWarn := !hasWarned
-		if hasWarned && now.Sub(last.(time.Time)) >= time.Minute {
-			mustWarn = warned.CompareAndSwap(method, last, now) // only one of several readers warns
-		}
-		if mustWarn {
+		if r.feed.watches.warned.Allow(method) {
 			r.feed.Logger.Warn("the reader of a log keeps its place, although an actor has lost its Go fields or emptied its state; "+
 				"if the log was there, the reader may miss entries: keep it in rows", "method", method)
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
@@ -35,8 +36,8 @@ type watches struct {
 	evaluationSlots
 	counts watchCounts
 	pages  largePages
-	// warned has the time of the last warning of noteLives for each method.
-	warned sync.Map
+	// warned limits the warnings of noteLives for each method.
+	warned seldom.Warnings[string]
 }
 
 func (w *watches) init() {

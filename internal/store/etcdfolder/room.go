@@ -4,13 +4,12 @@ import (
 	"context"
 	"log/slog"
 	"slices"
-	"sync/atomic"
-	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/internal/store/etcdembed"
 	"github.com/cajun-go/cajun/internal/store/etcdonce"
 )
@@ -20,12 +19,12 @@ import (
 // writes, which delete actors and keep the node alive, go on when large ones are refused. Callers learn only that the store is full,
 // so the log gets the reason.
 func refuseWithoutRoom(dir string, log *slog.Logger) grpc.UnaryClientInterceptor {
-	var warned atomic.Int64 // the minute of the latest warning
+	var warning seldom.Warning
 	return func(ctx context.Context, method string, request, reply any, conn *grpc.ClientConn, send grpc.UnaryInvoker,
 		opts ...grpc.CallOption) error {
 		if txn, ok := request.(*pb.TxnRequest); ok && puts(txn) {
 			if err := etcdembed.CheckRoom(dir, etcdembed.WriteRoom+2*etcdembed.Unsaved*int64(proto.Size(txn))); err != nil {
-				if minute := time.Now().Unix() / 60; warned.Swap(minute) != minute {
+				if warning.Allow() {
 					log.Error("the folder refuses changes", "error", err)
 				}
 				return etcdonce.NoRoomError{Reason: err}

@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/runtime/commit/delay"
 )
@@ -19,7 +20,7 @@ type Config struct {
 	Processors Processors
 	// MaxRunning is a fixed limit for each lane, or 0.
 	MaxRunning int
-	// Overloaded is called when a lane begins to refuse calls, but at most once per reportPeriod. It may be nil.
+	// Overloaded is called when a lane begins to refuse calls, but at most once a minute. It may be nil.
 	Overloaded func(Status)
 }
 
@@ -30,8 +31,8 @@ type Gate struct {
 	waits sleep.Bell
 	// asked is true if NodeWait was called since Run has looked.
 	asked atomic.Bool
-	// reported is the latest call of Overloaded. Only Run uses it.
-	reported time.Time
+	// report limits the calls of Overloaded.
+	report seldom.Warning
 	// pressure is the latest measurement, or nil while Run sleeps.
 	pressure atomic.Pointer[pressure]
 
@@ -86,7 +87,6 @@ const (
 	// shortestStep and longestStep bound the time between two measurements. Within them, it follows the waits that are measured.
 	shortestStep = time.Millisecond
 	longestStep  = 10 * time.Millisecond
-	reportPeriod = time.Minute
 )
 
 // Run sets the limits of the lanes until ctx ends. It only works while work waits, or other nodes ask for NodeWait.
@@ -127,8 +127,7 @@ func (g *Gate) step(p *pressure) (waiting bool) {
 		waiting = waiting || l.waiting > 0
 		l.mu.Unlock()
 		decided.notify()
-		if isFull && g.Overloaded != nil && p.now.Sub(g.reported) >= reportPeriod {
-			g.reported = p.now
+		if isFull && g.Overloaded != nil && g.report.Allow() {
 			g.Overloaded(l.Status())
 		}
 	}

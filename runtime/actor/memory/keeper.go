@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -79,12 +80,12 @@ type Keeper struct {
 	// leaverSize is the average size of the actors of that removal. An actor cannot tell its size while it leaves.
 	leaverSize int64
 	losses     losses
-	warned     map[string]time.Time // by the text of the warning
+	warned     seldom.Warnings[string] // by the text of the warning
 }
 
 // New returns a Keeper. Its owner has to call Step.
 func New(c Config) *Keeper {
-	k := &Keeper{Config: c, Bell: sleep.NewBell(), stalled: make(chan struct{}), warned: make(map[string]time.Time)}
+	k := &Keeper{Config: c, Bell: sleep.NewBell(), stalled: make(chan struct{})}
 	if c.Gauge != nil {
 		k.mu.Lock()
 		k.read()
@@ -177,8 +178,6 @@ const (
 	fastestGrowth = 1 << 20
 	// never is the pause of a Keeper without a gauge.
 	never = 24 * time.Hour
-	// warningPeriod is the time between two equal warnings.
-	warningPeriod = time.Minute
 )
 
 // Step reads the gauge, removes actors if necessary, and lets waiting ones enter. It returns the time until the next step. It
@@ -289,10 +288,9 @@ func (k *Keeper) settle(isFull bool) {
 
 // warn logs a warning and returns true, unless it was logged a short time ago.
 func (k *Keeper) warn(text string, fields ...any) bool {
-	if last, ok := k.warned[text]; ok && time.Since(last) < warningPeriod {
+	if !k.warned.Allow(text) {
 		return false
 	}
-	k.warned[text] = time.Now()
 	u := k.Usage()
 	k.Logger.Warn(text, append(fields, "used", u.Used, "limit", u.Limit, "limit_from", u.Source)...)
 	return true

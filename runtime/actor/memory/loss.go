@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/internal/sleep"
 )
 
@@ -151,7 +152,7 @@ func (k *Keeper) reportLosses() {
 
 // Finish logs the remaining losses. The owner calls it after the last Step.
 func (k *Keeper) Finish() {
-	delete(k.warned, lossWarning)
+	k.warned = seldom.Warnings[string]{} // ends the pause
 	k.reportLosses()
 }
 

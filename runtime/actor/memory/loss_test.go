@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/seldom"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
@@ -70,7 +71,7 @@ func TestWarningsAddUp(t *testing.T) {
 			}
 		}})
 		gauge.ballast = 50 << 20
-		for _, end := range []func(){func() { <-time.After(warningPeriod); k.Step(t.Context()) }, k.Finish} {
+		for _, end := range []func(){func() { <-time.After(seldom.DefaultPause); k.Step(t.Context()) }, k.Finish} {
 			actors.count = all
 			reported := 0
 			for range 3 {

@@ -1,6 +1,10 @@
 package process
 
-import "sync"
+import (
+	"sync"
+
+	"github.com/cajun-go/cajun/internal/seldom"
+)
 
 const (
 	// MaxSteps bounds how many steps run on a node at the same time, and how many processes.
@@ -14,7 +18,7 @@ const (
 type Places struct {
 	// steps and turns have a value for each one that runs.
 	steps, turns chan struct{}
-	hangs        hangs
+	hangs        seldom.Warnings[hangName]
 	// Cache has the code of processes that wait.
 	Cache Cache
 

@@ -46,7 +46,7 @@ var groups = []group{
 		"internal/admin/errorsort", "internal/admin/homeclient", "internal/admin/processview", "internal/bulk/patch",
 		"internal/budget", "internal/digest", "internal/ended", "internal/flat", "internal/goroutineid", "internal/goroutines", "internal/hosts",
 		"internal/inflight", "internal/input", "internal/invariant", "internal/mono", "internal/nanos", "internal/protocol", "internal/readonly",
-		"internal/seam", "internal/servertls", "internal/sessionid", "internal/sleep", "internal/sorted", "internal/stall"}, nil},
+		"internal/seam", "internal/seldom", "internal/servertls", "internal/sessionid", "internal/sleep", "internal/sorted", "internal/stall"}, nil},
 	{"test basics", []string{"internal/test/support/bubble", "internal/test/support/seed", "internal/test/support/thorough", "internal/test/support/pgserver", "internal/testserver"}, nil},
 
 	// Stores and links.
