@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
+
 	"github.com/cajun-go/cajun/examples/arena/demo"
 	"github.com/cajun-go/cajun/examples/internal/harness"
 	"github.com/cajun-go/cajun/internal/test/support/chromium"
@@ -51,8 +53,7 @@ window.pawn = (name) => world.pawns.find((pawn) => pawn.name === name);`
 // arrive opens the page and types a name.
 func arrive(t *testing.T, b *chromium.Browser, site *harness.Site, name string) person {
 	p := person{b.NewWindow(t), name}
-	p.Do("Page.enable", nil, nil)
-	p.Do("Page.addScriptToEvaluateOnNewDocument", map[string]any{"source": spy}, nil)
+	p.Prepare(spy)
 	p.Screen(1100, 600, "dark")
 	p.Load(func() { p.Navigate(site.URL) })
 	p.until(`($("#name").focus(), true)`)
@@ -77,15 +78,15 @@ func (p person) until(format string, args ...any) {
 	p.Until(fmt.Sprintf(format, args...))
 }
 
-func (p person) key(event, code string) {
+func (p person) key(event input.DispatchKeyEventType, code string) {
 	p.T.Helper()
-	p.Do("Input.dispatchKeyEvent", map[string]any{"type": event, "code": code, "key": code}, nil)
+	p.Call(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: event, Code: code, Key: code})
 }
 
 // point holds the pointer at a place of the window.
-func (p person) point(x, y int) {
+func (p person) point(x, y float64) {
 	p.T.Helper()
-	p.Do("Input.dispatchMouseEvent", map[string]any{"type": "mousePressed", "x": x, "y": y, "button": "left", "buttons": 1, "clickCount": 1}, nil)
+	p.Call(input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: "mousePressed", X: x, Y: y, Button: "left", Buttons: 1, ClickCount: 1})
 }
 
 func (p person) photograph(name string) {

@@ -249,7 +249,7 @@ func (p party) talkThroughKills() {
 
 // scrollBack loads the page again, and scrolls to the beginning of the channel.
 func (p party) scrollBack() {
-	p.bob.Load(func() { p.bob.Do("Page.reload", nil, nil) })
+	p.bob.Load(func() { p.bob.Eval("location.reload()") })
 	p.bob.reads("done")
 	if n := len(p.bob.log()); n != pageSize {
 		p.t.Errorf("a new page has %d messages; want %d", n, pageSize)

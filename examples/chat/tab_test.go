@@ -53,5 +53,5 @@ func (p tab) write(selector, text string) {
 // enter presses the Enter key.
 func (p tab) enter() {
 	p.T.Helper()
-	p.Key("Enter", "\r")
+	p.Key('\r')
 }

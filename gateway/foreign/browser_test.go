@@ -11,7 +11,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/support/chromium"
@@ -95,21 +94,10 @@ func newSite(t *testing.T) *site {
 	return s
 }
 
-// browse opens a page in a headless browser. The returned function returns the browser's log. The
-// browser and all its processes are killed at the end of the test.
+// browse opens a page in a browser that ends with the test. The returned function returns the browser's log.
 func browse(t *testing.T, page string) (log func() string) {
 	t.Helper()
-	cmd := chromium.Command(t, "--enable-logging=stderr", "--ignore-certificate-errors", page)
-	group(cmd)
-	var errs lockedBuffer
-	cmd.Stderr = &errs
-	cmd.WaitDelay = 5 * time.Second // child processes keep the pipe open and write to the folder that the test deletes
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		killGroup(cmd)
-		_ = cmd.Wait()
-	})
-	return errs.String
+	var output lockedBuffer
+	chromium.Visit(t, page, &output)
+	return output.String
 }

@@ -32,10 +32,8 @@ type view struct {
 func (b *browser) open(t *testing.T, v view, address string) *tab {
 	t.Helper()
 	p := &tab{b.NewTab(t)}
-	t.Cleanup(p.Close)
 	p.Screen(v.width, v.height, v.scheme)
-	faster := fmt.Sprintf(`{ const wait = setTimeout; window.setTimeout = (f, ms) => wait(f, ms / %d) }`, max(v.speed, 1))
-	p.Do("Page.addScriptToEvaluateOnNewDocument", map[string]any{"source": faster}, nil)
+	p.Prepare(fmt.Sprintf(`{ const wait = setTimeout; window.setTimeout = (f, ms) => wait(f, ms / %d) }`, max(v.speed, 1)))
 	p.Navigate(address)
 	return p
 }

@@ -11,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/page"
 	"google.golang.org/protobuf/types/known/durationpb"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -74,8 +76,7 @@ func testViews(t *testing.T, b *browser) {
 			p := b.open(t, desktop, s.address+"/#/"+address)
 			p.sees(texts...)
 			p.audit("wcag2a", "wcag2aa", "wcag21aa", "best-practice")
-			p.Do("Emulation.setEmulatedMedia",
-				map[string]any{"features": []any{map[string]any{"name": "prefers-color-scheme", "value": "dark"}}}, nil)
+			p.Scheme("dark")
 			p.audit("wcag2aa")
 		})
 	}
@@ -256,9 +257,9 @@ func testSearch(t *testing.T, b *browser) {
 	s := newShop(t)
 	p := b.open(t, desktop, s.address)
 	p.sees("36.3k")
-	p.Key("/", "/")
+	p.Key('/')
 	p.Type("account/acc-12")
-	p.Key("Enter", "\r")
+	p.Key('\r')
 	p.Until(`document.querySelectorAll("tbody tr").length === 10`)
 	if got := p.Eval("location.hash"); got != "#/actors?kind=bank.v1.Account&key=acc-12" {
 		t.Errorf("the address is %v", got)
@@ -279,7 +280,7 @@ func testOutage(t *testing.T, b *browser) {
 	late := b.open(t, v, s.address)
 	late.sees("is not responding")
 	late.Until(`[...document.querySelectorAll(".figure strong")].every(e => e.innerText === "–")`)
-	p.Do("Page.bringToFront", nil, nil) // a page behind another one is hidden
+	p.Call(page.BringToFront, cdp.Empty{}) // a page behind another one is hidden
 	s.set(func(s *shop) { s.down = http.StatusUnauthorized })
 	p.sees("Sign in first.")
 	s.set(func(s *shop) {

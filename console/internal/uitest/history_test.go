@@ -63,7 +63,7 @@ func testHistory(t *testing.T, b *browser) {
 	p.photograph("history")
 	p.Eval(section + `.querySelector("input").focus()`)
 	p.Type("address.city")
-	p.Key("Enter", "\r")
+	p.Key('\r')
 	p.Until(section + `.querySelectorAll("tbody tr").length === 2`)
 
 	p.Eval(`location.hash = "#/actors/audit.v1.Account/busy"`)

@@ -88,7 +88,7 @@ func testRows(t *testing.T, b *browser) {
 	begins(1200)
 	p.Eval(`document.querySelector("input[aria-label='From number']").focus()`)
 	p.Type("500")
-	p.Key("Enter", "\r")
+	p.Key('\r')
 	begins(500)
 	p.press("Previous")
 	begins(510)

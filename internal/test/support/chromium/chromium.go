@@ -1,92 +1,80 @@
-// Package chromium lets tests use pages in a headless Chromium.
+//go:build slow
+
+// Package chromium lets tests use pages in a headless Chromium, through chromedp. Tests of packages that programs link must not import it,
+// because `go mod tidy` would then download chromedp for users.
 package chromium
 
 import (
-	"bufio"
-	"encoding/json"
+	"context"
 	"io"
-	"os"
 	"os/exec"
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
-// patience is how long a test waits for a page.
-const patience = time.Minute
+const (
+	// patience is how long a test waits for a page.
+	patience = time.Minute
+	// commandTimeout is longer, so that Until gives up first, and says more.
+	commandTimeout = patience * 3 / 2
+)
 
-// Command returns the command that starts Chromium with a new profile. It ends the test if Chromium is not installed.
-func Command(t testing.TB, args ...string) *exec.Cmd {
-	t.Helper()
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
-		if path, err := exec.LookPath(name); err == nil {
-			// The sandbox of Chromium needs permissions that containers lack. The browser opens only the pages of the test.
-			return exec.Command(path, append([]string{"--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage",
-				"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-extensions",
-				"--hide-scrollbars", "--user-data-dir=" + t.TempDir()}, args...)...)
-		}
-	}
-	thorough.Missing(t, "chromium")
-	return nil
-}
+// Browser is a running Chromium with a new profile.
+type Browser struct{ ctx context.Context }
 
-// Browser controls Chromium with the DevTools protocol over two pipes. Each message is JSON and ends with a zero byte. Only one
-// goroutine at a time may use a browser and its tabs.
-type Browser struct {
-	in, out *os.File
-	answers *bufio.Reader
-	// last is the ID of the last command, and loads counts the pages that were loaded.
-	last, loads int
-}
-
-// Start starts a browser, which ends with the test. It skips the test unless everything runs. Windows cannot pass the pipes.
+// Start starts a browser, which ends with the test. It skips the test unless everything runs.
 func Start(t testing.TB) *Browser {
 	t.Helper()
 	thorough.Only(t, "a browser takes long")
-	cmd := Command(t, "--remote-debugging-pipe", "about:blank")
-	theirIn, in, err := os.Pipe()
-	check(t, err)
-	out, theirOut, err := os.Pipe()
-	check(t, err)
-	cmd.ExtraFiles = []*os.File{theirIn, theirOut}
-	check(t, cmd.Start())
-	_, _ = theirIn.Close(), theirOut.Close()
-	b := &Browser{in: in, out: out, answers: bufio.NewReader(out)}
-	t.Cleanup(func() {
-		_, _ = in.WriteString(`{"id": 0, "method": "Browser.close"}` + "\x00")
-		_ = out.SetReadDeadline(time.Now().Add(patience))
-		_, _ = b.answers.WriteTo(io.Discard) // until all processes of the browser have closed the pipe
-		_, _, _, _ = in.Close(), out.Close(), cmd.Process.Kill(), cmd.Wait()
-	})
-	return b
+	return &Browser{start(t)}
 }
 
-// answer is the result of a command, or an event.
-type answer struct {
-	ID            int
-	Method        string
-	Result, Error json.RawMessage
-	Params        struct {
-		Entry struct{ Level, Source string }
-	}
-}
-
-// receive reads a message. An exception or a violation of the policy in any page fails the test.
-func (b *Browser) receive(t testing.TB) (a answer) {
+// Visit opens a page that reports to the test by itself, in a browser that ends with the test. The page may have errors, and its
+// servers may have any certificate. Its console goes to log.
+func Visit(t testing.TB, address string, log io.Writer) {
 	t.Helper()
-	check(t, b.out.SetReadDeadline(time.Now().Add(patience*3/2))) // Until gives up first, and says more
-	text, err := b.answers.ReadBytes(0)
+	ctx := start(t, chromedp.IgnoreCertErrors, chromedp.Flag("enable-logging", "stderr"), chromedp.CombinedOutput(log))
+	ctx, cancel := context.WithTimeout(ctx, commandTimeout)
+	defer cancel()
+
+	_, err := chromedp.Call(ctx, page.Navigate, page.NavigateParams{URL: address})
 	check(t, err)
-	text = text[:len(text)-1]
-	check(t, json.Unmarshal(text, &a))
-	switch entry := a.Params.Entry; {
-	case a.Method == "Runtime.exceptionThrown", entry.Level == "error" && entry.Source != "network":
-		t.Errorf("a page has an error: %s", text)
-	case a.Method == "Page.loadEventFired":
-		b.loads++
+}
+
+// start starts a browser, and returns the context of its first tab.
+func start(t testing.TB, options ...chromedp.ExecAllocatorOption) context.Context {
+	t.Helper()
+	// The default options of chromedp would keep hidden pages from being throttled, as they are for users.
+	// The sandbox needs permissions that containers lack. The browser opens only the pages of the test.
+	options = append(options, chromedp.ExecPath(program(t)), chromedp.Headless, chromedp.NoSandbox, chromedp.DisableGPU, chromedp.NoFirstRun,
+		chromedp.Flag("disable-dev-shm-usage", true), chromedp.Flag("disable-background-networking", true),
+		chromedp.Flag("disable-component-update", true), chromedp.Flag("disable-extensions", true), chromedp.StartTimeout(commandTimeout))
+
+	// The context of the test ends before its cleanups, which may still use the browser.
+	ctx, stop := chromedp.NewExecAllocator(context.WithoutCancel(t.Context()), options...)
+	t.Cleanup(stop)
+	ctx, cancel := chromedp.NewContext(ctx)
+	t.Cleanup(cancel)
+
+	check(t, chromedp.Do(ctx))
+	return ctx
+}
+
+// program returns the path of Chromium. It ends the test if Chromium is not installed.
+func program(t testing.TB) string {
+	t.Helper()
+	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
+		if path, err := exec.LookPath(name); err == nil {
+			return path
+		}
 	}
-	return a
+	thorough.Missing(t, "chromium")
+	return ""
 }
 
 func check(t testing.TB, err error) {

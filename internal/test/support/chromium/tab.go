@@ -1,113 +1,157 @@
+//go:build slow
+
 package chromium
 
 import (
-	"encoding/json"
+	"context"
 	"fmt"
+	"sync"
 	"testing"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
+	"github.com/chromedp/cdproto/dom"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/runtime"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 )
 
-type object = map[string]any
-
-// Tab is a page. Its methods end the test T if they fail.
+// Tab is a page, which is closed at the end of the test T. Its methods end that test if they fail. An exception or a violation of the
+// policy in the page fails it, too.
 type Tab struct {
-	T               *testing.T
-	browser         *Browser
-	target, session string
+	T   *testing.T
+	ctx context.Context
+
+	mu     sync.Mutex
+	faults []string
 }
 
 // NewTab opens an empty page in front of the others, which then count as hidden.
 func (b *Browser) NewTab(t *testing.T) *Tab {
 	t.Helper()
-	return b.open(t, object{"url": "about:blank"})
+	return b.open(t, chromedp.WithNewWindow(false))
 }
 
 // NewWindow opens an empty page that always counts as visible, and has the focus.
 func (b *Browser) NewWindow(t *testing.T) *Tab {
 	t.Helper()
-	p := b.open(t, object{"url": "about:blank", "newWindow": true})
-	p.Do("Emulation.setFocusEmulationEnabled", object{"enabled": true}, nil)
+	p := b.open(t, chromedp.WithNewWindow(true))
+	p.Call(emulation.SetFocusEmulationEnabled, emulation.SetFocusEmulationEnabledParams{Enabled: true})
 	return p
 }
 
-func (b *Browser) open(t *testing.T, params object) *Tab {
+func (b *Browser) open(t *testing.T, where chromedp.ContextOption) *Tab {
 	t.Helper()
-	p := &Tab{T: t, browser: b}
-	var target struct{ TargetID, SessionID string }
-	p.Do("Target.createTarget", params, &target)
-	p.Do("Target.attachToTarget", object{"targetId": target.TargetID, "flatten": true}, &target)
-	p.target, p.session = target.TargetID, target.SessionID
-	for _, domain := range []string{"Page", "Runtime", "Log"} {
-		p.Do(domain+".enable", nil, nil)
-	}
+	p := &Tab{T: t}
+	ctx, closeTab := chromedp.NewContext(b.ctx, where, chromedp.WithListener(p.noteFault))
+	p.ctx = ctx
+	t.Cleanup(func() {
+		p.reportFaults()
+		closeTab()
+	})
+
+	check(t, chromedp.Do(ctx))
+
+	// chromedp would get an event for each frame of a socket and each change of the document, which slows down a page in real time.
+	p.Call(network.Disable, cdp.Empty{})
+	p.Call(css.Disable, cdp.Empty{})
+	p.Call(dom.Disable, cdp.Empty{})
 	return p
 }
 
-// Close closes the page before the browser ends.
-func (p *Tab) Close() {
-	p.T.Helper()
-	p.Do("Target.closeTarget", object{"targetId": p.target}, nil)
+// noteFault keeps an event that shows an error of the page. Failed requests are none, because tests cause them.
+func (p *Tab) noteFault(event any) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	switch e := event.(type) {
+	case *runtime.EventExceptionThrown:
+		p.faults = append(p.faults, (&chromedp.ExceptionError{ExceptionDetails: e.ExceptionDetails}).Error())
+	case *log.EventEntryAdded:
+		if e.Entry.Level == log.EntryLevelError && e.Entry.Source != log.EntrySourceNetwork {
+			p.faults = append(p.faults, e.Entry.Text)
+		}
+	}
 }
 
-// Do sends a command of the DevTools protocol and waits for its result, which may be nil.
-func (p *Tab) Do(method string, params map[string]any, result any) {
+func (p *Tab) reportFaults() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+
+	for _, fault := range p.faults {
+		p.T.Errorf("a page has an error: %s", fault)
+	}
+}
+
+// run runs an action of chromedp, and returns its value.
+func (p *Tab) run[T any](action chromedp.Action[T]) T {
 	p.T.Helper()
-	b := p.browser
-	b.last++
-	command := object{"id": b.last, "method": method, "params": params}
-	if p.session != "" {
-		command["sessionId"] = p.session
-	}
-	text, err := json.Marshal(command)
+	ctx, cancel := context.WithTimeout(p.ctx, commandTimeout)
+	defer cancel()
+
+	value, err := chromedp.Run(ctx, action)
 	check(p.T, err)
-	_, err = b.in.Write(append(text, 0))
-	check(p.T, err)
-	a := b.receive(p.T)
-	for a.ID != b.last {
-		a = b.receive(p.T)
-	}
-	if a.Error != nil {
-		p.T.Fatalf("%s: %s", method, a.Error)
-	}
-	if result != nil {
-		check(p.T, json.Unmarshal(a.Result, result))
-	}
+	return value
+}
+
+// Call sends a command of the DevTools protocol, and returns its result.
+func (p *Tab) Call[P, R any](command cdp.Command[P, R], params P) R {
+	p.T.Helper()
+	return p.run(func(ctx context.Context, _ *chromedp.Target) (R, error) { return chromedp.Call(ctx, command, params) })
 }
 
 // Screen sets the size of the screen, and the scheme "light" or "dark". A narrow screen is that of a phone.
 func (p *Tab) Screen(width, height int, scheme string) {
 	p.T.Helper()
-	p.Do("Emulation.setDeviceMetricsOverride", object{"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600}, nil)
-	p.Do("Emulation.setEmulatedMedia", object{"features": []object{{"name": "prefers-color-scheme", "value": scheme}}}, nil)
+	p.Call(emulation.SetDeviceMetricsOverride,
+		emulation.SetDeviceMetricsOverrideParams{Width: int64(width), Height: int64(height), DeviceScaleFactor: 1, Mobile: width < 600})
+	p.Scheme(scheme)
+}
+
+// Scheme sets the scheme "light" or "dark".
+func (p *Tab) Scheme(scheme string) {
+	p.T.Helper()
+	p.Call(emulation.SetEmulatedMedia,
+		emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}}})
+}
+
+// Prepare lets each page that the tab loads from now on run a script before its own ones.
+func (p *Tab) Prepare(script string) {
+	p.T.Helper()
+	p.Call(page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
 }
 
 // Navigate goes to an address. It does not wait until the page is loaded.
 func (p *Tab) Navigate(address string) {
 	p.T.Helper()
-	p.Do("Page.navigate", object{"url": address}, nil)
+	p.Call(page.Navigate, page.NavigateParams{URL: address})
 }
 
 // Load does something that loads a page, and waits until the scripts of the new page have run.
 func (p *Tab) Load(cause func()) {
 	p.T.Helper()
-	p.browser.loads = 0
-	cause()
-	for p.browser.loads == 0 {
-		p.browser.receive(p.T)
-	}
+	trigger := chromedp.Func(func(context.Context, *chromedp.Target) error {
+		cause()
+		return nil
+	})
+	p.run(chromedp.WaitEvent(page.LoadEventFired, nil, trigger))
 }
 
 // Eval runs JavaScript in the page, and returns its value. It waits for promises.
 func (p *Tab) Eval(script string) any {
 	p.T.Helper()
-	var r struct {
-		Result           struct{ Value any }
-		ExceptionDetails json.RawMessage
-	}
-	p.Do("Runtime.evaluate", object{"expression": script, "awaitPromise": true, "returnByValue": true}, &r)
-	if r.ExceptionDetails != nil {
-		p.T.Fatalf("%s: %s", script, r.ExceptionDetails)
-	}
-	return r.Result.Value
+	return p.run(func(ctx context.Context, t *chromedp.Target) (any, error) {
+		value, err := chromedp.Evaluate[any](script, chromedp.EvalAwaitPromise)(ctx, t)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", script, err)
+		}
+		return value, nil
+	})
 }
 
 // Until waits until a condition in JavaScript holds. The condition can use $ for querySelector. An exception counts as false.
@@ -122,24 +166,22 @@ func (p *Tab) Until(condition string) {
 	}
 }
 
-// Key presses the key Enter, Tab or Escape. text is what the key types.
-func (p *Tab) Key(name, text string) {
+// Key presses the key for a character, such as '\r' for Enter. chromedp.KeyEvent would type it even if the page prevents that.
+func (p *Tab) Key(character rune) {
 	p.T.Helper()
-	code := map[string]int{"Enter": 13, "Tab": 9, "Escape": 27}[name]
-	p.Do("Input.dispatchKeyEvent", object{"type": "keyDown", "key": name, "windowsVirtualKeyCode": code, "text": text}, nil)
-	p.Do("Input.dispatchKeyEvent", object{"type": "keyUp", "key": name, "windowsVirtualKeyCode": code}, nil)
+	key := kb.Keys[character]
+	p.Call(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyDown", Key: key.Key, WindowsVirtualKeyCode: key.Windows, Text: key.Text})
+	p.Call(input.DispatchKeyEvent, input.DispatchKeyEventParams{Type: "keyUp", Key: key.Key, WindowsVirtualKeyCode: key.Windows})
 }
 
 // Type types a text into the field with the focus.
 func (p *Tab) Type(text string) {
 	p.T.Helper()
-	p.Do("Input.insertText", object{"text": text}, nil)
+	p.Call(input.InsertText, input.InsertTextParams{Text: text})
 }
 
 // Photo returns a picture of the visible part of the page as PNG.
 func (p *Tab) Photo() []byte {
 	p.T.Helper()
-	var png struct{ Data []byte }
-	p.Do("Page.captureScreenshot", nil, &png)
-	return png.Data
+	return p.run(chromedp.CaptureScreenshot())
 }
