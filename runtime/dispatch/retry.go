@@ -66,15 +66,14 @@ func (s *sender) retry(ctx context.Context, o *outgoing, first *rpc.Failure) *rp
 		o.recordFailure(fail, isFirstRound)
 		fail.Outcome = o.outcome
 
-		if earlier != "" && earlier != fail.Message && o.isCutShort(fail) {
-			fail.Message = rpc.CleanText(fail.Message + "; an earlier attempt has failed: " + earlier)
-		}
+		latest := fail.Message
+		fail.AddEarlier(earlier)
 		if !o.mayRetry(fail) {
 			o.noteEarlierAttempts(fail)
 			return fail
 		}
 		if o.lastOutcome != guarantee.MaybeExecuted && !o.knowsNextOwner() { // otherwise it has only timed out, or was redirected
-			earlier = fail.Message
+			earlier = latest
 		}
 
 		waitsForProcess := o.Method.IsSlow() && fail.Outcome != guarantee.NotExecuted
@@ -83,7 +82,7 @@ func (s *sender) retry(ctx context.Context, o *outgoing, first *rpc.Failure) *rp
 			count := s.waitingCalls.Add(1)
 			if count > maxWaitingCalls {
 				fail.Code = connect.CodeResourceExhausted
-				fail.Message = "too many calls wait for owners of their actors: " + fail.Message
+				fail.Message = rpc.HeldCalls + ": " + latest
 				return fail
 			}
 		}
@@ -97,7 +96,7 @@ func (s *sender) retry(ctx context.Context, o *outgoing, first *rpc.Failure) *rp
 		if o.target != nil {
 			o.target.metrics.Retried()
 		}
-		o.span.Event("cajun.retry", fail.Message)
+		o.span.Event("cajun.retry", latest)
 		changed = s.Table.Changed()
 		fail = s.attemptAgain(ctx, o)
 	}
@@ -135,18 +134,6 @@ func (o *outgoing) noteEarlierAttempts(latest *rpc.Failure) {
 	if o.lastOutcome == guarantee.NotExecuted && o.outcome == guarantee.MaybeExecuted {
 		latest.Message = rpc.CleanText(latest.Message + "; that was a retry, and an earlier attempt may have been executed")
 	}
-}
-
-// isCutShort reports whether the deadline or a cancellation has ended the call during its latest attempt. That failure may say no more
-// than this, whatever its code.
-func (o *outgoing) isCutShort(latest *rpc.Failure) bool {
-	switch {
-	case latest.IsAnswer():
-		return false
-	case o.mayRetry(latest):
-		return o.Remaining() <= 0
-	}
-	return latest.IsTimeoutOrCancel()
 }
 
 // recordFailure adds a failed attempt to the outcome of the call. isFirstRound is false if an interceptor repeats a call that may have run.

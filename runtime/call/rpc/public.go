@@ -70,6 +70,20 @@ func PublicText(code connect.Code, message string, exceeded *cajunv1.ExceededLim
 	return message
 }
 
+// AddEarlier adds the text of an earlier attempt, which may be "", to a failure that is no answer. That text can name nodes and stores, so
+// it is left out where clients would get it.
+func (f *Failure) AddEarlier(text string) {
+	if text == "" || text == f.Message || f.IsAnswer() {
+		return
+	}
+
+	both := CleanText(f.Message + "; an earlier attempt has failed: " + text)
+	isHidden := ExceededIn(f.Details) == nil && PublicText(f.Code, both, nil) == PublicText(f.Code, f.Message, nil)
+	if isHidden {
+		f.Message = both
+	}
+}
+
 // isPrivate reports whether e is the error of a call, with a text that clients must not see. The errors of limits are not private,
 // because clients need their code to slow down.
 func isPrivate(e *connect.Error) bool {

@@ -13,9 +13,13 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
+	"github.com/cajun-go/cajun/state"
+	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // TestCallsDuringFailedActivations checks that calls get the error of OnActivate, whichever error it is. An actor
@@ -67,6 +71,33 @@ func TestCallsDuringFailedActivations(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestErrorNamesEarlierAttempt lets the store fail the first attempts of a call, and OnActivate the last one.
+func TestErrorNamesEarlierAttempt(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		var refusals atomic.Int64
+		store := statetest.Wrap(memstate.New(), statetest.Hooks{
+			Load: func(ctx context.Context, actor state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
+				if refusals.Add(-1) >= 0 {
+					return state.Snapshot{}, errors.New("the disk is busy")
+				}
+				return next(ctx, actor, fence)
+			},
+		})
+		w := newWorld(t, 1, cajun.WithState(store))
+		target := w.counterOn(0, 0, "target")
+		w.Advance(2 * time.Minute) // the actor is no longer in memory
+		w.hook = func(context.Context, *cajun.Self) error { return errRehearsed }
+		refusals.Store(3)
+
+		_, err := target.Add(testContext(t), &probev1.AddRequest{Amount: 1})
+		wantOutcome(t, err, guarantee.NotExecuted, "could not be activated", "an earlier attempt has failed", "the disk is busy")
+		if n := strings.Count(err.Error(), "an earlier attempt"); n != 1 {
+			t.Errorf("the error names %d earlier attempts: %v", n, err)
+		}
+	})
 }
 
 // swollen is an actor whose activation leaves more data than a commit can hold, in its state or in its messages.
