@@ -99,5 +99,3 @@ func (r *room) updatePresence() {
 		pawn.Present = counts[pawn.Name] > 0 || (pawn.Present && mayReconnect)
 	}
 }
-
-func (r *room) Leave(context.Context, *arenav1.Visit) error { return nil }

@@ -7,7 +7,6 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/proto"
-	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
@@ -134,12 +133,6 @@ func Recode(to, m proto.Message) error {
 		return err
 	}
 	return proto.Unmarshal(b, to)
-}
-
-// Convert returns m as a message of the type t, which can be another version of the same proto message.
-func Convert(m proto.Message, t protoreflect.MessageType) (proto.Message, error) {
-	to := t.New().Interface()
-	return to, Recode(to, m)
 }
 
 // Unreadable returns the failure of a call that this node cannot decode.

@@ -39,11 +39,6 @@ func (c *Changes) Edits(yield func(Edit) bool) {
 	}
 }
 
-// HasEntry reports whether the changes append to the history. c may be nil.
-func (c *Changes) HasEntry() bool {
-	return c != nil && c.headers.History().Last > c.before.History().Last
-}
-
 // History returns the header of the history.
 func (hs Headers) History() Header {
 	h, _ := hs.Live(rowspec.HistoryNumber)

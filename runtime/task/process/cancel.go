@@ -48,13 +48,6 @@ func (s *Step) IsCancelledIn(a Actor, process *statev1.StoredTask) bool {
 	return s.IsLost() || IsCancelled(s.Row, process, func(name string) *statev1.Step { return a.Step(s.Run.Process.Number, name) })
 }
 
-// IsCancelled reports whether the run knows of a stored cancellation of its process.
-func (r *Run) IsCancelled() bool {
-	r.Process.mu.Lock()
-	defer r.Process.mu.Unlock()
-	return r.Process.isCancelled || r.Row.GetMessage().GetCancelledNanos() != 0
-}
-
 // NoteCancelled lets the runs of some processes know that their cancellation is stored.
 func (s *Processes) NoteCancelled(key string, numbers ...uint64) {
 	s.mu.Lock()

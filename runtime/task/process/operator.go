@@ -70,15 +70,6 @@ func (s *Processes) KnowsAllRuns(number uint64, row *statev1.StoredTask) bool {
 	return number > max(s.FirstNumber, s.heldBelow.Load()) && number < s.NextNumber() && row.GetAwaiter() != nil && !s.IsDraining()
 }
 
-// IsRemovableUntilBegun reports whether Unschedule or Cancel may remove a process without a run, as long as it has no stored step.
-// The row may be nil.
-func IsRemovableUntilBegun(row *statev1.StoredTask) bool {
-	if row.GetMayHaveBegun() || row.GetMessage().GetContinuations() > 0 {
-		return false
-	}
-	return row.GetMessage().GetTimer() != "" || row.GetAwaiter() != nil
-}
-
 // Drop returns the changes that cancel a process whose code has not begun, and tell its awaiter so.
 func (s *Processes) Drop(key string, number uint64, row *statev1.StoredTask, n *Notices) []journal.Change {
 	return s.ended(key, number, row, nil, cancelled(neverBegun), n)

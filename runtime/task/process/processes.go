@@ -47,9 +47,7 @@ type Config struct {
 	// SearchDeadlock is called when a process may have become part of a deadlock. It does not block.
 	SearchDeadlock func(key string, number uint64)
 	Logger         *slog.Logger
-	// LogsKeys is true if log lines may contain the keys of actors.
-	LogsKeys bool
-	Trace    *telemetry.Tracer
+	Trace          *telemetry.Tracer
 }
 
 // Options are the settings of a node for its processes.

@@ -27,9 +27,7 @@ type retries struct {
 	// Plans has the plans that hold, by the names of their steps. retried is that of the process's row.
 	Plans   map[string]*statev1.StepRetry
 	retried int64
-	// Admitted is Run.Latest when the process got its place, which may have been in a run that this one has replaced.
-	Admitted int64
-	// counted has the names of the steps that had plans then, but at most two.
+	// counted has the names of the steps that had plans when the process got its place, but at most two.
 	counted []string
 }
 
@@ -63,9 +61,9 @@ func plansOf(row *statev1.StoredTask, steps map[string]*statev1.Step) (plans map
 	return plans
 }
 
-// retriesOf returns the retries of the first run of a stored process. latest is that of the run.
-func retriesOf(row *statev1.StoredTask, steps map[string]*statev1.Step, latest int64) retries {
-	t := retries{Plans: plansOf(row, steps), retried: row.GetRetriedNanos(), Admitted: latest}
+// retriesOf returns the retries of the first run of a stored process.
+func retriesOf(row *statev1.StoredTask, steps map[string]*statev1.Step) retries {
+	t := retries{Plans: plansOf(row, steps), retried: row.GetRetriedNanos()}
 	for name, s := range steps {
 		// The process may still repeat the plan of a step that is cancelled.
 		isRepeated := s.GetRetry() != nil && s.GetRetry().GetFailedNanos() > row.GetRestartedNanos() && s.GetRetry().GetState().GetReason() == row.GetRetry().GetReason()

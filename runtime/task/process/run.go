@@ -109,7 +109,7 @@ func (p *Process) newRunOf(m *Method, row *statev1.StoredTask, steps map[string]
 	for _, s := range steps {
 		r.Latest = max(r.Latest, PlaceOf(s), ReturnOf(s), s.GetRetry().GetFailedNanos())
 	}
-	r.retries = retriesOf(row, steps, r.Latest)
+	r.retries = retriesOf(row, steps)
 
 	r.Context, r.cancel = context.WithCancelCause(p.Context)
 	r.RootContext, r.endRoot = context.WithCancelCause(r.Context)

@@ -33,8 +33,8 @@ type branch struct {
 	hasLostFirst  bool
 	compensations []Code
 
-	isExiting, hasEnded, hasReturned, isHeld bool
-	result                                   error
+	isExiting, hasEnded, isHeld bool
+	result                      error
 }
 
 func (b *branch) groupName() string {
@@ -172,7 +172,7 @@ func (x *Script) finish(b *branch, r request) {
 		x.failInCode(r.err)
 	case b.isExiting:
 	case r.hasReturned:
-		b.hasReturned, b.result = true, r.err
+		b.result = r.err
 	default:
 		x.failInCode(errors.New("the process has called runtime.Goexit: return an error instead"))
 	}

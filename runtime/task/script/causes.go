@@ -81,7 +81,6 @@ func (x *Script) passFound(next Entry) *Difference {
 		id := causeID{c.GetStep(), c.GetIndex()}
 		if !f.all[id] {
 			return &Difference{
-				Number: next.Number,
 				Stored: fmt.Sprintf("that errors.Is or errors.As has found %s in the error of %q before %s", x.typeOf(id), id.step, next),
 				Code:   "does not find it there, for example because the error has another package, name or text now",
 			}

@@ -4,8 +4,6 @@ import "fmt"
 
 // Difference is the failure of a script whose code does not fit its log.
 type Difference struct {
-	// Number is that of the first entry that differs. It is 0 if the difference is not in an entry.
-	Number uint32
 	// Stored describes what is stored, and Code what the code does in its place.
 	Stored, Code string
 	// IsOld is true if the steps have no log yet.

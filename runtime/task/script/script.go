@@ -184,7 +184,7 @@ func (x *Script) differ(code string) { x.fail(x.difference(code)) }
 
 func (x *Script) difference(code string) *Difference {
 	next := x.log[x.at]
-	return &Difference{Number: next.Number, Stored: next.String(), Code: code}
+	return &Difference{Stored: next.String(), Code: code}
 }
 
 // write adds an entry behind the end of the log.

@@ -103,15 +103,13 @@ func (x *World) GetSeed() uint32 {
 
 // Pawn is the figure of a player. A bot steers it while the player is not present.
 type Pawn struct {
-	state     protoimpl.MessageState `protogen:"open.v1"`
-	Name      string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Position  *Vector                `protobuf:"bytes,2,opt,name=position,proto3" json:"position,omitempty"`
-	Velocity  *Vector                `protobuf:"bytes,3,opt,name=velocity,proto3" json:"velocity,omitempty"`
-	Direction *Vector                `protobuf:"bytes,4,opt,name=direction,proto3" json:"direction,omitempty"`
-	Score     int32                  `protobuf:"varint,5,opt,name=score,proto3" json:"score,omitempty"`
-	Present   bool                   `protobuf:"varint,6,opt,name=present,proto3" json:"present,omitempty"`
-	// visits is unused.
-	Visits        int32 `protobuf:"varint,7,opt,name=visits,proto3" json:"visits,omitempty"`
+	state         protoimpl.MessageState `protogen:"open.v1"`
+	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
+	Position      *Vector                `protobuf:"bytes,2,opt,name=position,proto3" json:"position,omitempty"`
+	Velocity      *Vector                `protobuf:"bytes,3,opt,name=velocity,proto3" json:"velocity,omitempty"`
+	Direction     *Vector                `protobuf:"bytes,4,opt,name=direction,proto3" json:"direction,omitempty"`
+	Score         int32                  `protobuf:"varint,5,opt,name=score,proto3" json:"score,omitempty"`
+	Present       bool                   `protobuf:"varint,6,opt,name=present,proto3" json:"present,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -186,13 +184,6 @@ func (x *Pawn) GetPresent() bool {
 		return x.Present
 	}
 	return false
-}
-
-func (x *Pawn) GetVisits() int32 {
-	if x != nil {
-		return x.Visits
-	}
-	return 0
 }
 
 type Coin struct {
@@ -299,59 +290,6 @@ func (x *Vector) GetY() int32 {
 	return 0
 }
 
-// Visit is the request of Leave.
-type Visit struct {
-	state         protoimpl.MessageState `protogen:"open.v1"`
-	Name          string                 `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	Number        int32                  `protobuf:"varint,2,opt,name=number,proto3" json:"number,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
-}
-
-func (x *Visit) Reset() {
-	*x = Visit{}
-	mi := &file_arena_v1_arena_proto_msgTypes[4]
-	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-	ms.StoreMessageInfo(mi)
-}
-
-func (x *Visit) String() string {
-	return protoimpl.X.MessageStringOf(x)
-}
-
-func (*Visit) ProtoMessage() {}
-
-func (x *Visit) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[4]
-	if x != nil {
-		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
-		if ms.LoadMessageInfo() == nil {
-			ms.StoreMessageInfo(mi)
-		}
-		return ms
-	}
-	return mi.MessageOf(x)
-}
-
-// Deprecated: Use Visit.ProtoReflect.Descriptor instead.
-func (*Visit) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{4}
-}
-
-func (x *Visit) GetName() string {
-	if x != nil {
-		return x.Name
-	}
-	return ""
-}
-
-func (x *Visit) GetNumber() int32 {
-	if x != nil {
-		return x.Number
-	}
-	return 0
-}
-
 type OpenRequest struct {
 	state         protoimpl.MessageState `protogen:"open.v1"`
 	Names         []string               `protobuf:"bytes,1,rep,name=names,proto3" json:"names,omitempty"`
@@ -363,7 +301,7 @@ type OpenRequest struct {
 
 func (x *OpenRequest) Reset() {
 	*x = OpenRequest{}
-	mi := &file_arena_v1_arena_proto_msgTypes[5]
+	mi := &file_arena_v1_arena_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -375,7 +313,7 @@ func (x *OpenRequest) String() string {
 func (*OpenRequest) ProtoMessage() {}
 
 func (x *OpenRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[5]
+	mi := &file_arena_v1_arena_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -388,7 +326,7 @@ func (x *OpenRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OpenRequest.ProtoReflect.Descriptor instead.
 func (*OpenRequest) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{5}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *OpenRequest) GetNames() []string {
@@ -423,7 +361,7 @@ type LobbyState struct {
 
 func (x *LobbyState) Reset() {
 	*x = LobbyState{}
-	mi := &file_arena_v1_arena_proto_msgTypes[6]
+	mi := &file_arena_v1_arena_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -435,7 +373,7 @@ func (x *LobbyState) String() string {
 func (*LobbyState) ProtoMessage() {}
 
 func (x *LobbyState) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[6]
+	mi := &file_arena_v1_arena_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -448,7 +386,7 @@ func (x *LobbyState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LobbyState.ProtoReflect.Descriptor instead.
 func (*LobbyState) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{6}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *LobbyState) GetWaiting() []string {
@@ -474,7 +412,7 @@ type Leaderboard struct {
 
 func (x *Leaderboard) Reset() {
 	*x = Leaderboard{}
-	mi := &file_arena_v1_arena_proto_msgTypes[7]
+	mi := &file_arena_v1_arena_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -486,7 +424,7 @@ func (x *Leaderboard) String() string {
 func (*Leaderboard) ProtoMessage() {}
 
 func (x *Leaderboard) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[7]
+	mi := &file_arena_v1_arena_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -499,7 +437,7 @@ func (x *Leaderboard) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leaderboard.ProtoReflect.Descriptor instead.
 func (*Leaderboard) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{7}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *Leaderboard) GetLeaders() []*Leader {
@@ -519,7 +457,7 @@ type Leader struct {
 
 func (x *Leader) Reset() {
 	*x = Leader{}
-	mi := &file_arena_v1_arena_proto_msgTypes[8]
+	mi := &file_arena_v1_arena_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -531,7 +469,7 @@ func (x *Leader) String() string {
 func (*Leader) ProtoMessage() {}
 
 func (x *Leader) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[8]
+	mi := &file_arena_v1_arena_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -544,7 +482,7 @@ func (x *Leader) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Leader.ProtoReflect.Descriptor instead.
 func (*Leader) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{8}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *Leader) GetName() string {
@@ -574,7 +512,7 @@ type PlayerState struct {
 
 func (x *PlayerState) Reset() {
 	*x = PlayerState{}
-	mi := &file_arena_v1_arena_proto_msgTypes[9]
+	mi := &file_arena_v1_arena_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -586,7 +524,7 @@ func (x *PlayerState) String() string {
 func (*PlayerState) ProtoMessage() {}
 
 func (x *PlayerState) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[9]
+	mi := &file_arena_v1_arena_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -599,7 +537,7 @@ func (x *PlayerState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlayerState.ProtoReflect.Descriptor instead.
 func (*PlayerState) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{9}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *PlayerState) GetRoom() string {
@@ -639,7 +577,7 @@ type PlayerRows struct {
 
 func (x *PlayerRows) Reset() {
 	*x = PlayerRows{}
-	mi := &file_arena_v1_arena_proto_msgTypes[10]
+	mi := &file_arena_v1_arena_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -651,7 +589,7 @@ func (x *PlayerRows) String() string {
 func (*PlayerRows) ProtoMessage() {}
 
 func (x *PlayerRows) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[10]
+	mi := &file_arena_v1_arena_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -664,7 +602,7 @@ func (x *PlayerRows) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PlayerRows.ProtoReflect.Descriptor instead.
 func (*PlayerRows) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{10}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *PlayerRows) GetPayments() []*Payment {
@@ -685,7 +623,7 @@ type Payment struct {
 
 func (x *Payment) Reset() {
 	*x = Payment{}
-	mi := &file_arena_v1_arena_proto_msgTypes[11]
+	mi := &file_arena_v1_arena_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -697,7 +635,7 @@ func (x *Payment) String() string {
 func (*Payment) ProtoMessage() {}
 
 func (x *Payment) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[11]
+	mi := &file_arena_v1_arena_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -710,7 +648,7 @@ func (x *Payment) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Payment.ProtoReflect.Descriptor instead.
 func (*Payment) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{11}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *Payment) GetNumber() int64 {
@@ -737,7 +675,7 @@ type Reward struct {
 
 func (x *Reward) Reset() {
 	*x = Reward{}
-	mi := &file_arena_v1_arena_proto_msgTypes[12]
+	mi := &file_arena_v1_arena_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -749,7 +687,7 @@ func (x *Reward) String() string {
 func (*Reward) ProtoMessage() {}
 
 func (x *Reward) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[12]
+	mi := &file_arena_v1_arena_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -762,7 +700,7 @@ func (x *Reward) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Reward.ProtoReflect.Descriptor instead.
 func (*Reward) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{12}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *Reward) GetRoom() string {
@@ -788,7 +726,7 @@ type EnterRequest struct {
 
 func (x *EnterRequest) Reset() {
 	*x = EnterRequest{}
-	mi := &file_arena_v1_arena_proto_msgTypes[13]
+	mi := &file_arena_v1_arena_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -800,7 +738,7 @@ func (x *EnterRequest) String() string {
 func (*EnterRequest) ProtoMessage() {}
 
 func (x *EnterRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[13]
+	mi := &file_arena_v1_arena_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -813,7 +751,7 @@ func (x *EnterRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EnterRequest.ProtoReflect.Descriptor instead.
 func (*EnterRequest) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{13}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *EnterRequest) GetRoom() string {
@@ -832,7 +770,7 @@ type PaymentsRequest struct {
 
 func (x *PaymentsRequest) Reset() {
 	*x = PaymentsRequest{}
-	mi := &file_arena_v1_arena_proto_msgTypes[14]
+	mi := &file_arena_v1_arena_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -844,7 +782,7 @@ func (x *PaymentsRequest) String() string {
 func (*PaymentsRequest) ProtoMessage() {}
 
 func (x *PaymentsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_arena_v1_arena_proto_msgTypes[14]
+	mi := &file_arena_v1_arena_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -857,7 +795,7 @@ func (x *PaymentsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PaymentsRequest.ProtoReflect.Descriptor instead.
 func (*PaymentsRequest) Descriptor() ([]byte, []int) {
-	return file_arena_v1_arena_proto_rawDescGZIP(), []int{14}
+	return file_arena_v1_arena_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *PaymentsRequest) GetAfter() int64 {
@@ -878,24 +816,20 @@ const file_arena_v1_arena_proto_rawDesc = "" +
 	"\tcountdown\x18\x02 \x01(\x05R\tcountdown\x12$\n" +
 	"\x05pawns\x18\x03 \x03(\v2\x0e.arena.v1.PawnR\x05pawns\x12$\n" +
 	"\x05coins\x18\x04 \x03(\v2\x0e.arena.v1.CoinR\x05coins\x12\x12\n" +
-	"\x04seed\x18\x05 \x01(\rR\x04seed\"\xee\x01\n" +
+	"\x04seed\x18\x05 \x01(\rR\x04seed\"\xdc\x01\n" +
 	"\x04Pawn\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12,\n" +
 	"\bposition\x18\x02 \x01(\v2\x10.arena.v1.VectorR\bposition\x12,\n" +
 	"\bvelocity\x18\x03 \x01(\v2\x10.arena.v1.VectorR\bvelocity\x12.\n" +
 	"\tdirection\x18\x04 \x01(\v2\x10.arena.v1.VectorR\tdirection\x12\x14\n" +
 	"\x05score\x18\x05 \x01(\x05R\x05score\x12\x18\n" +
-	"\apresent\x18\x06 \x01(\bR\apresent\x12\x16\n" +
-	"\x06visits\x18\a \x01(\x05R\x06visits\"J\n" +
+	"\apresent\x18\x06 \x01(\bR\apresentJ\x04\b\a\x10\b\"J\n" +
 	"\x04Coin\x12,\n" +
 	"\bposition\x18\x01 \x01(\v2\x10.arena.v1.VectorR\bposition\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value\"$\n" +
 	"\x06Vector\x12\f\n" +
 	"\x01x\x18\x01 \x01(\x11R\x01x\x12\f\n" +
-	"\x01y\x18\x02 \x01(\x11R\x01y\"3\n" +
-	"\x05Visit\x12\x12\n" +
-	"\x04name\x18\x01 \x01(\tR\x04name\x12\x16\n" +
-	"\x06number\x18\x02 \x01(\x05R\x06number\"M\n" +
+	"\x01y\x18\x02 \x01(\x11R\x01y\"M\n" +
 	"\vOpenRequest\x12\x14\n" +
 	"\x05names\x18\x01 \x03(\tR\x05names\x12\x14\n" +
 	"\x05ticks\x18\x02 \x01(\x05R\x05ticks\x12\x12\n" +
@@ -927,13 +861,12 @@ const file_arena_v1_arena_proto_rawDesc = "" +
 	"\fEnterRequest\x12\x12\n" +
 	"\x04room\x18\x01 \x01(\tR\x04room\"'\n" +
 	"\x0fPaymentsRequest\x12\x14\n" +
-	"\x05after\x18\x01 \x01(\x03R\x05after2\xda\x02\n" +
+	"\x05after\x18\x01 \x01(\x03R\x05after2\x9e\x02\n" +
 	"\x04Room\x12?\n" +
 	"\x05Steer\x12\x10.arena.v1.Vector\x1a\x16.google.protobuf.Empty\"\f\xb2\xfd\x1b\b\b\x01\x18\x01R\x02\b\x01\x12F\n" +
 	"\x04Tick\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\"\x0e\xb2\xfd\x1b\n" +
 	"\b\x01\x18\x010\x01R\x02\b\x01\x123\n" +
-	"\x06Frames\x12\x16.google.protobuf.Empty\x1a\x0f.arena.v1.World0\x01\x12:\n" +
-	"\x05Leave\x12\x0f.arena.v1.Visit\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\x18\x010\x01\x12=\n" +
+	"\x06Frames\x12\x16.google.protobuf.Empty\x1a\x0f.arena.v1.World0\x01\x12=\n" +
 	"\x04Open\x12\x15.arena.v1.OpenRequest\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x020\x01\x1a\x19\xda\xfd\x1b\x15\n" +
 	"\x0earena.v1.World(\x10\x80\x01\x022\xa0\x02\n" +
 	"\x05Lobby\x126\n" +
@@ -962,24 +895,23 @@ func file_arena_v1_arena_proto_rawDescGZIP() []byte {
 	return file_arena_v1_arena_proto_rawDescData
 }
 
-var file_arena_v1_arena_proto_msgTypes = make([]protoimpl.MessageInfo, 15)
+var file_arena_v1_arena_proto_msgTypes = make([]protoimpl.MessageInfo, 14)
 var file_arena_v1_arena_proto_goTypes = []any{
 	(*World)(nil),           // 0: arena.v1.World
 	(*Pawn)(nil),            // 1: arena.v1.Pawn
 	(*Coin)(nil),            // 2: arena.v1.Coin
 	(*Vector)(nil),          // 3: arena.v1.Vector
-	(*Visit)(nil),           // 4: arena.v1.Visit
-	(*OpenRequest)(nil),     // 5: arena.v1.OpenRequest
-	(*LobbyState)(nil),      // 6: arena.v1.LobbyState
-	(*Leaderboard)(nil),     // 7: arena.v1.Leaderboard
-	(*Leader)(nil),          // 8: arena.v1.Leader
-	(*PlayerState)(nil),     // 9: arena.v1.PlayerState
-	(*PlayerRows)(nil),      // 10: arena.v1.PlayerRows
-	(*Payment)(nil),         // 11: arena.v1.Payment
-	(*Reward)(nil),          // 12: arena.v1.Reward
-	(*EnterRequest)(nil),    // 13: arena.v1.EnterRequest
-	(*PaymentsRequest)(nil), // 14: arena.v1.PaymentsRequest
-	(*emptypb.Empty)(nil),   // 15: google.protobuf.Empty
+	(*OpenRequest)(nil),     // 4: arena.v1.OpenRequest
+	(*LobbyState)(nil),      // 5: arena.v1.LobbyState
+	(*Leaderboard)(nil),     // 6: arena.v1.Leaderboard
+	(*Leader)(nil),          // 7: arena.v1.Leader
+	(*PlayerState)(nil),     // 8: arena.v1.PlayerState
+	(*PlayerRows)(nil),      // 9: arena.v1.PlayerRows
+	(*Payment)(nil),         // 10: arena.v1.Payment
+	(*Reward)(nil),          // 11: arena.v1.Reward
+	(*EnterRequest)(nil),    // 12: arena.v1.EnterRequest
+	(*PaymentsRequest)(nil), // 13: arena.v1.PaymentsRequest
+	(*emptypb.Empty)(nil),   // 14: google.protobuf.Empty
 }
 var file_arena_v1_arena_proto_depIdxs = []int32{
 	1,  // 0: arena.v1.World.pawns:type_name -> arena.v1.Pawn
@@ -988,37 +920,35 @@ var file_arena_v1_arena_proto_depIdxs = []int32{
 	3,  // 3: arena.v1.Pawn.velocity:type_name -> arena.v1.Vector
 	3,  // 4: arena.v1.Pawn.direction:type_name -> arena.v1.Vector
 	3,  // 5: arena.v1.Coin.position:type_name -> arena.v1.Vector
-	8,  // 6: arena.v1.Leaderboard.leaders:type_name -> arena.v1.Leader
-	11, // 7: arena.v1.PlayerRows.payments:type_name -> arena.v1.Payment
-	12, // 8: arena.v1.Payment.reward:type_name -> arena.v1.Reward
+	7,  // 6: arena.v1.Leaderboard.leaders:type_name -> arena.v1.Leader
+	10, // 7: arena.v1.PlayerRows.payments:type_name -> arena.v1.Payment
+	11, // 8: arena.v1.Payment.reward:type_name -> arena.v1.Reward
 	3,  // 9: arena.v1.Room.Steer:input_type -> arena.v1.Vector
-	15, // 10: arena.v1.Room.Tick:input_type -> google.protobuf.Empty
-	15, // 11: arena.v1.Room.Frames:input_type -> google.protobuf.Empty
-	4,  // 12: arena.v1.Room.Leave:input_type -> arena.v1.Visit
-	5,  // 13: arena.v1.Room.Open:input_type -> arena.v1.OpenRequest
-	15, // 14: arena.v1.Lobby.Join:input_type -> google.protobuf.Empty
-	15, // 15: arena.v1.Lobby.StartMatch:input_type -> google.protobuf.Empty
-	15, // 16: arena.v1.Lobby.Status:input_type -> google.protobuf.Empty
-	15, // 17: arena.v1.Lobby.Leaders:input_type -> google.protobuf.Empty
-	13, // 18: arena.v1.Player.Enter:input_type -> arena.v1.EnterRequest
-	12, // 19: arena.v1.Player.Pay:input_type -> arena.v1.Reward
-	15, // 20: arena.v1.Player.Profile:input_type -> google.protobuf.Empty
-	14, // 21: arena.v1.Player.Payments:input_type -> arena.v1.PaymentsRequest
-	15, // 22: arena.v1.Room.Steer:output_type -> google.protobuf.Empty
-	15, // 23: arena.v1.Room.Tick:output_type -> google.protobuf.Empty
-	0,  // 24: arena.v1.Room.Frames:output_type -> arena.v1.World
-	15, // 25: arena.v1.Room.Leave:output_type -> google.protobuf.Empty
-	15, // 26: arena.v1.Room.Open:output_type -> google.protobuf.Empty
-	15, // 27: arena.v1.Lobby.Join:output_type -> google.protobuf.Empty
-	15, // 28: arena.v1.Lobby.StartMatch:output_type -> google.protobuf.Empty
-	6,  // 29: arena.v1.Lobby.Status:output_type -> arena.v1.LobbyState
-	7,  // 30: arena.v1.Lobby.Leaders:output_type -> arena.v1.Leaderboard
-	15, // 31: arena.v1.Player.Enter:output_type -> google.protobuf.Empty
-	15, // 32: arena.v1.Player.Pay:output_type -> google.protobuf.Empty
-	9,  // 33: arena.v1.Player.Profile:output_type -> arena.v1.PlayerState
-	10, // 34: arena.v1.Player.Payments:output_type -> arena.v1.PlayerRows
-	22, // [22:35] is the sub-list for method output_type
-	9,  // [9:22] is the sub-list for method input_type
+	14, // 10: arena.v1.Room.Tick:input_type -> google.protobuf.Empty
+	14, // 11: arena.v1.Room.Frames:input_type -> google.protobuf.Empty
+	4,  // 12: arena.v1.Room.Open:input_type -> arena.v1.OpenRequest
+	14, // 13: arena.v1.Lobby.Join:input_type -> google.protobuf.Empty
+	14, // 14: arena.v1.Lobby.StartMatch:input_type -> google.protobuf.Empty
+	14, // 15: arena.v1.Lobby.Status:input_type -> google.protobuf.Empty
+	14, // 16: arena.v1.Lobby.Leaders:input_type -> google.protobuf.Empty
+	12, // 17: arena.v1.Player.Enter:input_type -> arena.v1.EnterRequest
+	11, // 18: arena.v1.Player.Pay:input_type -> arena.v1.Reward
+	14, // 19: arena.v1.Player.Profile:input_type -> google.protobuf.Empty
+	13, // 20: arena.v1.Player.Payments:input_type -> arena.v1.PaymentsRequest
+	14, // 21: arena.v1.Room.Steer:output_type -> google.protobuf.Empty
+	14, // 22: arena.v1.Room.Tick:output_type -> google.protobuf.Empty
+	0,  // 23: arena.v1.Room.Frames:output_type -> arena.v1.World
+	14, // 24: arena.v1.Room.Open:output_type -> google.protobuf.Empty
+	14, // 25: arena.v1.Lobby.Join:output_type -> google.protobuf.Empty
+	14, // 26: arena.v1.Lobby.StartMatch:output_type -> google.protobuf.Empty
+	5,  // 27: arena.v1.Lobby.Status:output_type -> arena.v1.LobbyState
+	6,  // 28: arena.v1.Lobby.Leaders:output_type -> arena.v1.Leaderboard
+	14, // 29: arena.v1.Player.Enter:output_type -> google.protobuf.Empty
+	14, // 30: arena.v1.Player.Pay:output_type -> google.protobuf.Empty
+	8,  // 31: arena.v1.Player.Profile:output_type -> arena.v1.PlayerState
+	9,  // 32: arena.v1.Player.Payments:output_type -> arena.v1.PlayerRows
+	21, // [21:33] is the sub-list for method output_type
+	9,  // [9:21] is the sub-list for method input_type
 	9,  // [9:9] is the sub-list for extension type_name
 	9,  // [9:9] is the sub-list for extension extendee
 	0,  // [0:9] is the sub-list for field type_name
@@ -1035,7 +965,7 @@ func file_arena_v1_arena_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_arena_v1_arena_proto_rawDesc), len(file_arena_v1_arena_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   15,
+			NumMessages:   14,
 			NumExtensions: 0,
 			NumServices:   3,
 		},

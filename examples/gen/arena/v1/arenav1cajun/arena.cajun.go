@@ -52,15 +52,6 @@ type Room interface {
 	// not use the actor's fields. A [cajun.Topic] provides such iterators.
 	Frames(context.Context, *emptypb.Empty) (iter.Seq2[*arenav1.World, error], error)
 
-	// Leave does nothing. It stays for stored messages.
-	//
-	// Delivery: one-way, exactly once. The call returns once the message is
-	// persisted. A message from a handler commits together with that handler's
-	// changes. The handler may run several times, but only one run commits. If the
-	// handler fails, the runtime retries it for [cajun.RetryPeriod]. After that,
-	// the message becomes a dead letter; see [cajun.Node.DeadLetters].
-	Leave(context.Context, *arenav1.Visit) error
-
 	// Open is a part of matchmaking.
 	//
 	// Delivery: exactly once. The runtime retries the call until it gets an answer
@@ -81,7 +72,6 @@ func HostRoom[A Room](spawn func(*cajun.Self, *arenav1.World) (A, error)) cajun.
 		cajun.HandleOneWay(room_Steer, A.Steer),
 		cajun.HandleOneWay(room_Tick, A.Tick),
 		cajun.HandleStream(room_Frames, A.Frames),
-		cajun.HandleOneWay(room_Leave, A.Leave),
 		cajun.Handle(room_Open, A.Open),
 	)
 }
@@ -123,12 +113,6 @@ func (p RoomPid) Frames(ctx context.Context, req *emptypb.Empty) (iter.Seq2[*are
 	return room_Frames.Open(ctx, p.Pid, req)
 }
 
-// Leave calls [Room.Leave] with exactly-once delivery, without waiting for the
-// handler.
-func (p RoomPid) Leave(ctx context.Context, req *arenav1.Visit) error {
-	return room_Leave.Send(ctx, p.Pid, req)
-}
-
 // Open calls [Room.Open] with exactly-once delivery.
 func (p RoomPid) Open(ctx context.Context, req *arenav1.OpenRequest) (*emptypb.Empty, error) {
 	return room_Open.Call(ctx, p.Pid, req)
@@ -159,10 +143,6 @@ func (UnimplementedRoom) Frames(context.Context, *emptypb.Empty) (iter.Seq2[*are
 	return nil, cajun.Unimplemented(RoomKind, "Frames")
 }
 
-func (UnimplementedRoom) Leave(context.Context, *arenav1.Visit) error {
-	return cajun.Unimplemented(RoomKind, "Leave")
-}
-
 func (UnimplementedRoom) Open(context.Context, *arenav1.OpenRequest) (*emptypb.Empty, error) {
 	return nil, cajun.Unimplemented(RoomKind, "Open")
 }
@@ -178,7 +158,6 @@ var (
 		Comments: map[string]string{
 			"arena.v1.Room":        "Room runs one match. Its key is the number of the match.",
 			"arena.v1.Room.Frames": "Frames returns the world now and after each tick. A player is present while any of their streams is open.",
-			"arena.v1.Room.Leave":  "Leave does nothing. It stays for stored messages.",
 			"arena.v1.Room.Open":   "Open is a part of matchmaking.",
 			"arena.v1.Room.Steer":  "Steer sets the direction of the caller.",
 			"arena.v1.Room.Tick":   "Tick advances the world. The last tick pays the rewards.",
@@ -193,7 +172,6 @@ var (
 		StoreWithin: time.Second,
 	})
 	room_Frames = cajun.NewStream[*emptypb.Empty, *arenav1.World](roomKind, "Frames", cajun.MethodOptions{})
-	room_Leave  = cajun.NewOneWay[*arenav1.Visit](roomKind, "Leave", cajun.MethodOptions{})
 	room_Open   = cajun.NewMethod[*arenav1.OpenRequest, *emptypb.Empty](roomKind, "Open", cajun.MethodOptions{})
 )
 
