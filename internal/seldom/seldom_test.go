@@ -5,11 +5,13 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 )
 
 func TestPause(t *testing.T) {
 	for _, pause := range []time.Duration{0, time.Hour} {
-		synctest.Test(t, func(t *testing.T) {
+		bubble.Test(t, func(t *testing.T) {
 			w := Warnings[string]{Pause: pause}
 			if w.IsRecent("a") || !w.Allow("a") || !w.Allow("b") {
 				t.Error("the first warning of a key is refused")
@@ -32,7 +34,7 @@ func TestPause(t *testing.T) {
 }
 
 func TestLimit(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		var w Warnings[int]
 		for key := range 4 {
 			if got := w.AllowUpTo(key, 2); got != (key < 2) {
