@@ -297,19 +297,21 @@ func TestInterceptors(t *testing.T) {
 // TestInterceptorCannotDropTheDeadline checks that a call has its deadline even if an interceptor passes on a context
 // without one.
 func TestInterceptorCannotDropTheDeadline(t *testing.T) {
-	t.Parallel()
-	w := newWorld(t, 2, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
+	dropsContext := cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(_ context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 			return next(context.Background(), call, req)
 		}
-	}))
-	w.sites(t, func(t *testing.T, owner int) {
-		g := w.hold(t.Name())
-		pid := w.echoOn(0, owner, t.Name())
-		_, err := pid.EchoQuick(t.Context(), &probev1.EchoRequest{Text: t.Name()})
-		wantOutcome(t, err, guarantee.MaybeExecuted, "deadline")
-		g.release()
 	})
+	t.Parallel()
+	for owner := range 2 {
+		fakeTimeOnce(t, func(t *testing.T, w *world) {
+			g := w.hold(t.Name())
+			pid := w.echoOn(0, owner, t.Name())
+			_, err := pid.EchoQuick(t.Context(), &probev1.EchoRequest{Text: t.Name()})
+			wantOutcome(t, err, guarantee.MaybeExecuted, "deadline")
+			g.release()
+		}, dropsContext)
+	}
 }
 
 // TestFramesAndEpochs sends forged frames. A request with a wrong epoch must not run, and a request that arrives
