@@ -178,7 +178,7 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 
 	isUnimplemented := fail != nil && fail.Code == connect.CodeUnimplemented && fail.Outcome == guarantee.NotExecuted
 	if isUnimplemented && s.IsPreview() {
-		fail = noPreview("%s: update all nodes", fail.Message)
+		fail = noPreview("the node of its actor cannot preview %s: update all nodes", o.Method.Path()) // clients get this text
 	}
 
 	switch {

@@ -78,7 +78,8 @@ func (f *Failure) AddEarlier(text string) {
 	}
 
 	both := CleanText(f.Message + "; an earlier attempt has failed: " + text)
-	isHidden := ExceededIn(f.Details) == nil && PublicText(f.Code, both, nil) == PublicText(f.Code, f.Message, nil)
+	isShownWhole := ExceededIn(f.Details) != nil || f.Reason == NoPreview
+	isHidden := !isShownWhole && PublicText(f.Code, both, nil) == PublicText(f.Code, f.Message, nil)
 	if isHidden {
 		f.Message = both
 	}

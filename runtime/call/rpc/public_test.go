@@ -21,6 +21,7 @@ func TestEarlierAttemptIsNamedOnlyToPrograms(t *testing.T) {
 		"answer":       {Refuse(connect.CodeInternal, "broken").WithOutcome(guarantee.Answered), false},
 		"public text":  {Refuse(connect.CodePermissionDenied, "not for you"), false},
 		"changed text": {Refuse(connect.CodeInvalidArgument, `call key:"%sa" has another request`, GatewayKeyPrefix), false},
+		"no preview":   {Because(NoPreview, "the call has no preview"), false},
 		"limit":        {Refuse(connect.CodeResourceExhausted, "node a is full").Exceeds(cajunv1.Limit_LIMIT_MEMORY), false},
 	} {
 		c.latest.AddEarlier(earlier)

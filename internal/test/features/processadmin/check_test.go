@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/types/known/emptypb"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -199,4 +201,23 @@ func TestCheckProcessesOutsideOfACluster(t *testing.T) {
 	if !hasAll(fmt.Sprint(u.failures), "has checked nothing") {
 		t.Errorf("the failures are %q", u.failures)
 	}
+}
+
+// TestCheckFindsWaitWithoutState checks a workflow that an earlier release has left at such a Wait.
+func TestCheckFindsWaitWithoutState(t *testing.T) {
+	const logs = `{"kind": "shop.v1.Desk", "method": "Flow", "version": 0,
+		"workflows": [{"key": "a", "started": "2027-01-01T00:00:00Z", "steps": [{"name": "signal", "type": "wait", "begins": 1}]}]}`
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "logs.json"), []byte(logs), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	type desk struct{}
+	kind := &cajun.Kind{Name: "shop.v1.Desk"}
+	flow := cajun.HandleProcess(cajun.NewOneWay[*emptypb.Empty](kind, "Flow", cajun.MethodOptions{}), func(p *cajun.Process[desk], _ *emptypb.Empty) error {
+		cajun.Wait(p, "signal", day, func(desk) (bool, bool) { return false, false })
+		return nil
+	})
+	_, err := processcheck.Run(t.Context(), processcheck.Files(dir), cajun.Host(kind, func(*cajun.Self) (desk, error) { return desk{}, nil }, flow))
+	wantError(t, err, "an actor without a state")
 }
