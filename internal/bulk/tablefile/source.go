@@ -22,7 +22,7 @@ const (
 	sampleSize = 1 << 20
 	bom        = "\xef\xbb\xbf"
 
-	zeroBytes = "the text has zero bytes: save the file as UTF-8, or name its encoding, as in --encoding utf-16le"
+	zeroBytes = "the text has zero bytes: save the file as UTF-8, or name its encoding, as in --encoding utf-16le or utf-16be"
 )
 
 // source is the text of a file as UTF-8. The text is a string, so that values need no copies.
@@ -140,6 +140,8 @@ func (r *Reader) checkText(text string) string {
 	switch {
 	case r.isDecoded && strings.Contains(text, "\uFFFD"):
 		return "the text has bytes that its encoding does not have: if the file is not cut off, save it as UTF-8, or name the right one with --encoding"
+	case !utf8.ValidString(text) && r.hasMark:
+		return "the text is not UTF-8, although its byte order mark says so, which overrides --encoding: if the file is not cut off, save it as UTF-8"
 	case !utf8.ValidString(text):
 		return "the text is not UTF-8: if the file is not cut off, save it as UTF-8, or name its encoding, as in --encoding windows-1252"
 	case strings.Contains(text, "\x00") && !r.options.Exact:
