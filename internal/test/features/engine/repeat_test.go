@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -99,46 +98,47 @@ func TestNestedCallKeepsItsID(t *testing.T) {
 	})
 }
 
-// TestRefusedRetrySaysThatTheCallMayHaveRun repeats calls whose first attempts still wait in the mailbox of a blocked actor.
+// TestRefusedRetrySaysThatTheCallMayHaveRun loses the first attempt of a call, whose next one finds a full mailbox.
 func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		kind := &cajun.Kind{Name: "probe.v1.Till", Shards: 1, Delivery: guarantee.ExactlyOnce}
+		kind := &cajun.Kind{Name: "probe.v1.Till", Shards: 1, Delivery: guarantee.ExactlyOnce, MailboxCapacity: 1}
 		pay := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Pay", cajun.MethodOptions{})
 		w := newWorld(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 			cajun.Handle(pay, func(_ *cajun.Self, _ context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
 				if r.GetText() == "block" {
-					during(4 * time.Second)
+					during(20 * time.Second)
 				}
 				return &probev1.EchoReply{}, nil
 			})))
-		call := func(from int, key string, timeout time.Duration) error {
-			ctx, cancel := context.WithTimeout(cajun.WithIdempotencyKey(t.Context(), key), timeout)
+		call := func(from int, text string) error {
+			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
-			_, err := pay.Call(ctx, cajun.NewPid(w.Node(from), kind, "a"), &probev1.EchoRequest{Text: key})
+			_, err := pay.Call(ctx, cajun.NewPid(w.Node(from), kind, "a"), &probev1.EchoRequest{Text: text})
 			return err
 		}
+		if err := errors.Join(call(0, "connect"), call(1, "connect")); err != nil {
+			t.Fatal(err)
+		}
+		owner := w.Owner(cajun.NewPid(w.Node(0), kind, "a"))
+		other := 1 - owner
 
 		var calls sync.WaitGroup
-		var refusedRetries atomic.Int64
-		calls.Go(func() { _ = call(0, "block", time.Minute) })
-		during(100 * time.Millisecond)
-		for i := range 200 {
-			calls.Go(func() {
-				_ = call(i%2, fmt.Sprint(i), time.Second)
-				err := call(i%2, fmt.Sprint(i), 20*time.Second)
-				if !errors.Is(err, cajun.ErrOverloaded) || cajun.OutcomeOf(err) == guarantee.NotExecuted {
-					return
-				}
-				refusedRetries.Add(1)
-				if strings.Contains(err.Error(), "not executed") || !strings.Contains(err.Error(), "may have been executed") {
-					t.Errorf("an error with the outcome %v says: %v", cajun.OutcomeOf(err), err)
-				}
-			})
+		defer calls.Wait()
+		for _, text := range []string{"block", "wait"} {
+			calls.Go(func() { _ = call(owner, text) })
+			during(100 * time.Millisecond)
 		}
-		calls.Wait()
-		if refusedRetries.Load() == 0 {
-			t.Error("no retry was refused")
+		w.Lose(other, owner)
+		calls.Go(func() {
+			during(100 * time.Millisecond)
+			w.Heal()
+		})
+
+		err := call(other, "pay")
+		wantOutcome(t, err, guarantee.MaybeExecuted, "may have been executed")
+		if !errors.Is(err, cajun.ErrMailboxFull) || strings.Contains(err.Error(), "not executed") {
+			t.Errorf("the error is: %v", err)
 		}
 	})
 }
