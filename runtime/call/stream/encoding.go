@@ -68,7 +68,7 @@ func NoteSubscription[E any](ctx context.Context, events iter.Seq2[E, error], s 
 // NoteReturned tells the stream of ctx which iterator its handler has returned.
 func NoteReturned[E any](ctx context.Context, events iter.Seq2[E, error]) {
 	p := From(ctx)
-	if s := p.subscribed.Load(); s != nil && s.iterator == identityOf(events) {
+	if s, ok := p.subscribed.Load().(*subscription); ok && s.iterator == identityOf(events) {
 		p.returned = s.subscriber
 	}
 }
@@ -76,7 +76,8 @@ func NoteReturned[E any](ctx context.Context, events iter.Seq2[E, error]) {
 // encode returns the encoding of the event that the iterator has just yielded.
 func (p *Producer) encode(event proto.Message) ([]byte, error) {
 	if p.returned != nil {
-		if latest := p.returned.latest.Swap(nil); latest != nil && latest.message == event {
+		latest, _ := p.returned.latest.Swap((*published)(nil)).(*published)
+		if latest != nil && latest.message == event {
 			return latest.encode()
 		}
 	}

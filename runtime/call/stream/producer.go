@@ -65,8 +65,8 @@ type Producer struct {
 	lifetime
 	// isOpen is true after the reply of the turn was sent.
 	isOpen atomic.Bool
-	// subscribed is the latest subscription of a Topic by the handler or its events, or nil.
-	subscribed atomic.Pointer[subscription]
+	// subscribed is the latest *subscription of a Topic by the handler or its events, if any. See Subscriber.latest for its type.
+	subscribed atomic.Value
 	// returned is the subscriber whose iterator the handler has returned, or nil.
 	returned *Subscriber
 	// isFinished is true if the events have ended the stream themselves, or one of them could not be sent.

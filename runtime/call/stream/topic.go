@@ -42,8 +42,9 @@ type Subscriber struct {
 	// err ends the subscription after the events of the queue.
 	err   error
 	ready sleep.Bell
-	// latest is the event that Next has returned last, until a stream has encoded it. It needs no lock.
-	latest atomic.Pointer[published]
+	// latest is the *published that Next has returned last, until a stream has encoded it. It needs no lock. It is no atomic.Pointer,
+	// which each package with a Topic would compile.
+	latest atomic.Value
 }
 
 // Announce gives an event its place after the earlier ones. The returned function sends it to the subscribers that are older

@@ -133,7 +133,8 @@ func TestNames(t *testing.T) {
 			}
 			found++
 			isOfRelease := os.Getenv("CAJUN_MANUAL") == "released" && strings.HasPrefix(page, manual)
-			hasUpgradeStep := isOfRelease && strings.Contains(steps, "`"+match[2]+"`")
+			bare := match[2][strings.LastIndex(match[2], ".")+1:] // with its type, a method in the changelog would have to exist
+			hasUpgradeStep := isOfRelease && strings.Contains(steps, "`"+bare+"`")
 			if !names[match[2]] && !hasUpgradeStep {
 				t.Errorf("%s mentions `%s`, which does not exist", page, match[0][1:])
 			}
