@@ -100,6 +100,8 @@ message WithdrawRequest { int64 cents = 1; }
 message WithdrawResponse {}
 message PayRequest { string to = 1; int64 cents = 2; }
 message PayResponse {}
+message LogInRequest { string password = 1; }
+message Session {}
 message NotifyRequest {}`,
 	"service Account {", `service Account {
   rpc Withdraw(WithdrawRequest) returns (WithdrawResponse);

@@ -106,7 +106,7 @@ func TestOptionsExample(t *testing.T) {
 	f.Write("buf.gen.yaml", "version: v2\nplugins: [{local: protoc-gen-cajun, out: ., opt: module=example.com/bank}]\ninputs: [{directory: proto}]\n")
 	f.Write("third_party/"+cajunproto.OptionsPath, cajunproto.Options())
 	f.Write("proto/bank/v1/bank.proto", blocks(t, read(t, "options.md"))[0].text)
-	f.Run("buf lint && buf format --diff --exit-code proto && buf generate")
+	f.Run("buf lint\nbuf format --diff --exit-code proto\nbuf generate")
 	generated, err := os.ReadFile(filepath.Join(f.Dir, "gen", "bank", "v1", "bankv1cajun", "bank.cajun.go"))
 	if err != nil || !strings.Contains(string(generated), "func HostAccount") {
 		t.Errorf("%v, %s", err, generated)
