@@ -72,7 +72,7 @@ func TestRun(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer store.Close()
-		if all, err := store.List(t.Context(), "/cajun/"+defaultCluster+"/"); err != nil || len(all.Entries) == 0 {
+		if all, err := store.List(t.Context(), "/cajun/"+defaultCluster+"-"); err != nil || len(all.Entries) == 0 {
 			t.Errorf("the other etcd contains %d entries: %v", len(all.Entries), err)
 		}
 		runWith(t, args...) // a new state store with the metadata of the first run

@@ -3,10 +3,12 @@ package demo
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/cajun-go/cajun"
@@ -18,6 +20,12 @@ var errInterrupted = errors.New("interrupted")
 
 // demonstrate runs the example: nodes, greetings and visits, a kill, and the check.
 func demonstrate(ctx context.Context, s settings) error {
+	// A cluster refuses a new state store, so one whose metadata outlives its temporary actors gets a new name in each run.
+	hasTemporaryState := s.Store == harness.Store{}
+	if hasTemporaryState && s.metadata != "" && s.Cluster == defaultCluster {
+		s.Cluster += "-" + strings.ToLower(rand.Text()[:8])
+	}
+
 	stop, err := s.Store.Open(ctx, "")
 	if err != nil {
 		return err
