@@ -62,6 +62,10 @@ func forClient(e *connect.Error, noCallStatus bool) (visible *connect.Error, out
 	status, _ := statusOf(e)
 	if noCallStatus {
 		e = withoutStatus(e)
+		isTooLarge := status.GetOutcome() == cajunv1.Outcome_OUTCOME_NOT_EXECUTED && rpc.ExceededIn(e.Details()).GetLimit() == cajunv1.Limit_LIMIT_SIZE
+		if isTooLarge { // no actor has written its detail
+			e = rpc.Reworded(e, e.Message(), nil)
+		}
 	}
 	if text := rpc.ClientText(e.Message()); text != e.Message() {
 		e = rpc.Reworded(e, text, e.Details())

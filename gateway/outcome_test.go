@@ -188,3 +188,18 @@ func TestUnexpectedErrorsOfInterceptors(t *testing.T) {
 		t.Errorf("not modified: %s %v", a.Status, a.Header)
 	}
 }
+
+// TestLargeRequestWithoutCallStatus checks a refusal for clients that accept only the details of actors.
+func TestLargeRequestWithoutCallStatus(t *testing.T) {
+	o := open(t, gateway.WithoutCallStatus(), gateway.WithMaxMessage(1<<10))
+	o.eachGateway(t, func(t *testing.T, base string) {
+		for name, protocol := range protocols {
+			request := &deskv1.TryRequest{Script: strings.Repeat("x", 2<<10)}
+			err := clientFor(t, base+"/actors/k", protocol...).CallUnary(testContext(t), specOf(t, "Try"), request, new(deskv1.TryResponse))
+			e, ok := errors.AsType[*connect.Error](err)
+			if !ok || e.Code() != connect.CodeResourceExhausted || len(e.Details()) > 0 {
+				t.Errorf("%s: the error is %v, want resource_exhausted without details", name, err)
+			}
+		}
+	})
+}
