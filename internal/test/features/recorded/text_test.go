@@ -223,9 +223,11 @@ func (x *text) message(m protoreflect.Message) string {
 		switch v := m.Get(f); {
 		case f.IsMap():
 			for key, value := range v.Map().Range {
-				described := x.words(value.String())
+				var described string
 				if f.MapValue().Kind() == protoreflect.MessageKind {
 					described = x.message(value.Message())
+				} else {
+					described = x.words(value.String())
 				}
 				values = append(values, key.String()+"="+described)
 			}

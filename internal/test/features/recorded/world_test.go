@@ -148,9 +148,11 @@ func (w *world) racing() *world {
 	return w
 }
 
+// sleepToMultiple ends just after a round time. Some stored times are rounded up. At the round time itself, the result would depend on
+// whether another goroutine has read the clock before.
 func (w *world) sleepToMultiple(unit time.Duration) {
 	now := w.Now()
-	time.Sleep(now.Round(unit).Add(unit).Sub(now))
+	time.Sleep(now.Round(unit).Add(unit + exact/10).Sub(now))
 }
 
 func (w *world) waiting(d time.Duration) func() error {
