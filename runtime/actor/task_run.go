@@ -74,7 +74,7 @@ func (d *durable) tickCall(name string, row *statev1.StoredTask, now int64) *cal
 	if row.GetRetry() == nil {
 		a.shard.kind.metrics.TimerFired(time.Duration(now - row.GetDueNanos()))
 	}
-	task := storedtask.Attempt{Timer: name, Due: row.GetDueNanos()}
+	task := storedtask.Attempt{Timer: name, Due: row.GetDueNanos(), Sequence: row.GetSequence()}
 	task.CallID = fmt.Sprintf("%s/timer/%s/%x@%d", a.path(), name, row.GetSequence(), task.Due)
 	var err error
 	task.Ticks, task.Next, err = timer.Ticks(row, now)

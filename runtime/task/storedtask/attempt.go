@@ -29,6 +29,8 @@ type Attempt struct {
 	// is the time of the tick after them. See timer.Ticks.
 	Timer            string
 	Due, Ticks, Next int64
+	// Sequence is that of the timer's row. It changes if the timer is set to another call.
+	Sequence uint64
 	// Step is the name of a process's step, and Compensates is that of process.TurnWork.
 	Step        string
 	Compensates *process.Compensating
@@ -81,7 +83,7 @@ func (r Rules) AfterTick(task Attempt) []journal.Change {
 }
 
 // AfterFailure returns the changes after an attempt has failed. The task is retried, or becomes a dead letter. A failure without a
-// timeout gets that of the task.
+// timeout gets that of the task. The failure of a refused commit comes late, so other turns may have changed the task since.
 func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Change {
 	j := r.Journal
 	dead := j.Dead(task.Inbox)
@@ -89,7 +91,8 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 	tick := j.TimerNamed(task.Timer)
 	front := j.Front(task.Inbox)
 	row := cmp.Or(dead, inbox, front, tick)
-	if row == nil || (row == tick && row.GetDueNanos() != task.Due) {
+	isOtherTick := row == tick && (row.GetDueNanos() != task.Due || row.GetSequence() != task.Sequence)
+	if row == nil || isOtherTick {
 		return nil
 	}
 	m := row.GetMessage()
@@ -122,15 +125,18 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 }
 
 // afterFailedTick is AfterFailure for a timer. next is its row with the failure. A periodic timer whose code keeps hanging is paused,
-// until an operator resumes it.
+// until an operator resumes it. A timer that was paused since the attempt stays paused.
 func (r Rules) afterFailedTick(task Attempt, next *statev1.StoredTask, fail *attempt.Failure) []journal.Change {
 	m := next.GetMessage()
 	t := next.GetRetry()
 	fate := attempt.FateOf(t)
 	pauses := fail.EndsAbandoned(t) && task.Next != 0
+	isPaused := journal.IsPaused(r.Journal.TimerNamed(task.Timer))
 	putTimer := func(row *statev1.StoredTask) journal.Change {
-		if pauses {
+		if row != nil && (pauses || isPaused) {
 			timer.Pause(row)
+		}
+		if pauses {
 			r.Outbox.LogPausedTimer(m, task.CallID)
 		}
 		return journal.PutTimer(task.Timer, row)

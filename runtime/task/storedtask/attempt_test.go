@@ -8,6 +8,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/task/attempt"
+	"github.com/cajun-go/cajun/runtime/task/timer"
 )
 
 // TestLogOfDeadLetterHasNoKey checks a call with an idempotency key, whose ID begins with the kind and the key of its actor.
@@ -30,5 +31,45 @@ func TestDeadLetterThatWaitsIsNotNew(t *testing.T) {
 	writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{r.NewDeadLetter(1, row)}})
 	if changes := r.AfterFailure(Attempt{Inbox: 1}, &attempt.Failure{Waits: true}); len(changes) != 1 || reports != 1 {
 		t.Errorf("there are %d changes and %d reports, want one of each", len(changes), reports)
+	}
+}
+
+// TestLateFailureOfTick changes a timer between a refused commit of its call and the record of that failure.
+func TestLateFailureOfTick(t *testing.T) {
+	for name, c := range map[string]struct {
+		every             int64
+		isFinal           bool
+		isReplaced        bool
+		attempts, letters int
+		remains           bool
+	}{
+		"paused and retried":          {attempts: 1, remains: true},
+		"paused and given up":         {isFinal: true, letters: 1},
+		"periodic, paused, given up":  {every: 5, isFinal: true, letters: 1, remains: true},
+		"replaced with the same time": {isFinal: true, isReplaced: true, remains: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r, writer := newRules(t)
+			r.Outbox.Logger = slog.New(slog.DiscardHandler)
+			r.Outbox.DeadLetter = func(string, *statev1.Message, string) {}
+			row := &statev1.StoredTask{Message: &statev1.Message{Kind: r.Kind, Key: r.Key, Timer: "t"}, DueNanos: 5, EveryNanos: c.every, Sequence: 1}
+			task := Attempt{Timer: "t", Due: 5, Ticks: 1, Next: 2 * c.every, Sequence: 1}
+			timer.Pause(row)
+			if c.isReplaced {
+				row.Sequence = 2
+			}
+			writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: []journal.Change{journal.PutTimer("t", row)}})
+
+			changes := r.AfterFailure(task, &attempt.Failure{Reason: "refused", Timeout: 1, IsFinal: c.isFinal})
+			writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: changes})
+
+			row = r.Journal.TimerNamed("t")
+			if (row != nil) != c.remains || journal.IsPaused(row) != c.remains || int(row.GetRetry().GetAttempts()) != c.attempts {
+				t.Errorf("the timer is {%v}", row)
+			}
+			if letters := r.Journal.Counts().Dead; letters != c.letters {
+				t.Errorf("there are %d dead letters, want %d", letters, c.letters)
+			}
+		})
 	}
 }
