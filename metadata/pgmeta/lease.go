@@ -49,16 +49,11 @@ func (s *Store) KeepAlive(ctx context.Context, id metadata.LeaseID) error {
 		return err
 	}
 	defer leave()
-	var renewed int64
-	err = s.write(ctx, "the renewal of a lease", func(ctx context.Context, c *pgxpool.Conn) error {
-		tag, err := c.Exec(ctx, s.sql.renew, int64(id))
-		renewed = tag.RowsAffected()
-		return err
-	})
+	exists, err := s.changeLease(ctx, "the renewal of a lease", s.sql.renew, id)
 	if err != nil {
 		return err
 	}
-	if renewed == 0 {
+	if !exists {
 		return metadata.ErrLeaseGone
 	}
 	return nil
@@ -71,10 +66,21 @@ func (s *Store) Revoke(ctx context.Context, id metadata.LeaseID) error {
 		return err
 	}
 	defer leave()
-	return s.write(ctx, "the end of a lease", func(ctx context.Context, c *pgxpool.Conn) error {
-		_, err := c.Exec(ctx, s.sql.revoke, int64(id))
-		return err
+	_, err = s.changeLease(ctx, "the end of a lease", s.sql.revoke, id)
+	return err
+}
+
+// changeLease runs a statement that has one row if the lease exists, and otherwise writes nothing.
+func (s *Store) changeLease(ctx context.Context, what, sql string, id metadata.LeaseID) (exists bool, err error) {
+	err = s.write(ctx, what, func(ctx context.Context, c *pgxpool.Conn) error {
+		tag, err := c.Exec(ctx, sql, int64(id))
+		exists = tag.RowsAffected() > 0
+		if err != nil || exists {
+			return err
+		}
+		return s.tables.AwaitStandbys(ctx, c)
 	})
+	return exists, err
 }
 
 // upkeep lets the time of leases pass, ends leases that were not renewed, and reports new revisions to the watches. All

@@ -87,7 +87,7 @@ func OpenConfig(ctx context.Context, cfg *pgxpool.Config, opts ...Option) (*Stor
 		return nil, fmt.Errorf("pgmeta: %w", err)
 	}
 	s := &Store{
-		sql: newStatements(o.schema), connections: conns, watches: newWatches(),
+		tables: tables(o.schema), sql: newStatements(o.schema), connections: conns, watches: newWatches(),
 		slots: make(chan struct{}, cfg.MaxConns-ownConns),
 	}
 	s.start()

@@ -21,6 +21,9 @@
 //   - The first node of a cluster has written the cluster's ID, and it is lost. No other node can join until its state
 //     store is checked.
 //
+// The result of each write waits for the standbys, also if nothing had to be written. Get, List and Watch can show a write whose wait was
+// cancelled. That is safe, because a node acts only after a write of its own, such as its claim of a shard or the renewal of its lease.
+//
 // A store that notices lost revisions gives all entries a higher one, and ends all watches. So nodes then follow what the database has.
 //
 // The store replaces weaker values of synchronous_commit for its own connections. Behind a pooler it cannot, so Open
@@ -58,6 +61,7 @@ import (
 
 // Store is a metadata.Store in a schema of a PostgreSQL database.
 type Store struct {
+	tables      pgclient.Tables
 	sql         statements
 	connections *pgclient.Connections
 	// slots limits the connections of calls, so that renewals and watches always get one.
@@ -186,7 +190,14 @@ func (s *Store) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, er
 	var r metadata.Result
 	var gone bool
 	err = s.write(ctx, "the commit", func(ctx context.Context, c *pgxpool.Conn) error {
-		return c.QueryRow(ctx, s.sql.commit, commitArgs(t)...).Scan(&r.Applied, &gone, &r.Revision)
+		if err := c.QueryRow(ctx, s.sql.commit, commitArgs(t)...).Scan(&r.Applied, &gone, &r.Revision); err != nil {
+			return err
+		}
+		hasLockedRevision := r.Applied && len(t.Then) > 0
+		if hasLockedRevision {
+			return nil
+		}
+		return s.tables.AwaitStandbys(ctx, c)
 	})
 	if err != nil {
 		return metadata.Result{}, err

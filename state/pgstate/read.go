@@ -21,25 +21,68 @@ const inRange = `i.kind = $1::bytea and i.index = $2::bytea and (i.value, i.key)
 // witnessVersion is the version of the actor of a state.Witness. It is 0 without a witness.
 const witnessVersion = `coalesce((select version from {schema}.load_v4($7::bytea, $8::bigint, $9::bytea) where what = 1 and $9::bytea <> ''), 0)`
 
+// headColumns are the columns of a head.
+const headColumns = witnessVersion + `, ` + pgclient.HasStandbys
+
+// head is what a query reads beside its entries.
+type head struct {
+	witness     uint64
+	hasStandbys bool
+}
+
 const (
-	countEntries = lockIndex + ` select ` + witnessVersion + `, count(*) from {schema}.index_entries i where ` + inRange
-	// findEntries has the witness in each row. For an empty range, it returns one row without an entry.
+	countEntries = lockIndex + ` select ` + headColumns + `, count(*) from {schema}.index_entries i where ` + inRange
+	// findEntries has the head in each row. For an empty range, it returns one row without an entry.
 	findEntries = lockIndex + `
-select ` + witnessVersion + `, f.value, f.shard, f.key
+select ` + headColumns + `, f.value, f.shard, f.key
 from (select) one left join {schema}.find_v4($1::bytea, $2::bytea, $3::bytea, $4::bytea, $5::bytea, $6::bytea, $10::boolean, $11::bigint)
   with ordinality f on true
 order by f.ordinality`
 	// readActors looks each actor up by its key, whatever the statistics say. See step 4 in migrations/NOTES.md.
-	// The first row has the witness, and no entry. A statement that calls load_v4 has no parallel plan, so the order stays.
+	// The first row has the head, and no entry. A statement that calls load_v4 has no parallel plan, so the order stays.
 	readActors = lockIndex + `
-select ` + witnessVersion + `, null::bytea, 0::bigint, null::bytea, 0::bigint, null::bytea, null::bytea
+select ` + headColumns + `, null::bytea, 0::bigint, null::bytea, 0::bigint, null::bytea, null::bytea
 union all (
-select 0, i.value, i.shard, i.key, a.version, a.record,
+select 0, false, i.value, i.shard, i.key, a.version, a.record,
   (select r.value from {schema}.actor_rows r where r.kind = i.kind and r.shard = i.shard and r.key = i.key and r.name = $10::bytea)
 from (select * from {schema}.index_entries i where ` + inRange + ` order by i.value {order}, i.key {order} limit $11::bigint) i,
   lateral (select a.version, a.record from {schema}.actors a where a.kind = i.kind and a.shard = i.shard and a.key = i.key offset 0) a
 order by i.value {order}, i.key {order})`
 )
+
+// acceptHead comes between the read of a query and its first result. It waits until the standbys have what the query has seen. A reader
+// cannot do that, because the wait needs a write.
+func (s *Store) acceptHead(ctx context.Context, h head, w *state.Witness) error {
+	if h.hasStandbys && !s.isReader {
+		ctx, leave, err := s.connections.Enter(ctx)
+		if err != nil {
+			return err
+		}
+		defer leave()
+		if err := s.connections.Ask(ctx, s.tables.AwaitStandbys); err != nil {
+			return fmt.Errorf("the synchronous standbys have not confirmed the result: %w", err)
+		}
+	}
+	if w != nil {
+		w.Report(h.witness)
+	}
+	return nil
+}
+
+// Find implements state.Store. It reads only the entries that it returns.
+func (s *Store) Find(ctx context.Context, r state.Range) ([]state.Found, error) {
+	var h head
+	scan := func(rows pgx.Rows) ([]state.Found, error) { return scanFound(rows, r.Kind, &h) }
+	failure := fmt.Sprintf("index %s of %s could not be read", r.Index, r.Kind)
+	found, err := query(ctx, s, r.Check(), failure, scan, s.sql.find, append(rangeArgs(r), r.Descending, int64(r.Limit))...)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.acceptHead(ctx, h, r.Witness); err != nil {
+		return nil, fmt.Errorf("state: %s: %w", failure, err)
+	}
+	return found, nil
+}
 
 // readAhead is the size of a result up to which Read frees its connection before it calls yield.
 const readAhead = 8 << 20
@@ -55,7 +98,8 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 		order = "desc"
 	}
 	sql := inSchema(s.schema, strings.ReplaceAll(readActors, "{order}", order))
-	result := &reading{kind: r.Kind, witness: r.Witness, row: row, yield: yield, most: readAhead}
+	accept := func(h head) error { return s.acceptHead(ctx, h, r.Witness) }
+	result := &reading{kind: r.Kind, row: row, accept: accept, yield: yield, most: readAhead}
 	if s.connections.Pool.Stat().MaxConns() == 1 {
 		result.most = math.MaxInt // commits need the only connection, so the whole result arrives first
 	}
@@ -81,6 +125,9 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 			return err
 		}, sql, append(rangeArgs(r), []byte(row), int64(r.Limit))...)
 	})
+	if err == nil {
+		err = result.acceptOnce()
+	}
 	if err != nil {
 		return fmt.Errorf("state: the actors of %s could not be read: %w", r.Kind, err)
 	}
@@ -91,7 +138,8 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 // reading passes the rows of readActors on.
 type reading struct {
 	kind, row  string
-	witness    *state.Witness
+	head       head
+	accept     func(head) error
 	yield      func(state.FoundActor) bool
 	ahead      []state.FoundActor
 	most       int // the size of ahead from which it is yielded
@@ -104,12 +152,12 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 	for size := 0; rows.Next(); {
 		var a state.FoundActor
 		var value, key, row []byte
-		var witness uint64
-		if err := rows.Scan(&witness, &value, &a.Actor.Shard.Number, &key, &a.Version, &a.Record, &row); err != nil {
+		var h head
+		if err := rows.Scan(&h.witness, &h.hasStandbys, &value, &a.Actor.Shard.Number, &key, &a.Version, &a.Record, &row); err != nil {
 			return false, err
 		}
 		if key == nil {
-			report(r.witness, witness)
+			r.head = h
 			continue
 		}
 		a.Value, a.Actor.Key, a.Actor.Shard.Kind = string(value), string(key), r.kind
@@ -118,11 +166,25 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 		}
 		r.ahead = append(r.ahead, a)
 		size += len(value) + len(key) + len(a.Record) + len(row) + 128
-		if size > r.most && !r.flush() {
+		if size <= r.most {
+			continue
+		}
+		if err := r.acceptOnce(); err != nil {
+			return false, err
+		}
+		if !r.flush() {
 			return false, nil
 		}
 	}
 	return true, rows.Err()
+}
+
+// acceptOnce accepts the head, unless an earlier flush has needed that.
+func (r *reading) acceptOnce() error {
+	if r.hasYielded {
+		return nil
+	}
+	return r.accept(r.head)
 }
 
 // flush yields the actors in ahead. It returns false if the reader wants no more.
@@ -138,25 +200,20 @@ func countRange(ctx context.Context, s *Store, r state.Range) (n int, err error)
 	if err := r.Check(); err != nil {
 		return 0, err
 	}
-	var witness uint64
+	var h head
 	err = readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
 		return pgclient.ReadByKey(ctx, c, func(rows pgx.Rows) error {
-			_, err := pgx.ForEachRow(rows, []any{&witness, &n}, func() error { return nil })
+			_, err := pgx.ForEachRow(rows, []any{&h.witness, &h.hasStandbys, &n}, func() error { return nil })
 			return err
 		}, inSchema(s.schema, countEntries), rangeArgs(r)...)
 	})
+	if err == nil {
+		err = s.acceptHead(ctx, h, r.Witness)
+	}
 	if err != nil {
 		return 0, fmt.Errorf("state: index %s of %s could not be counted: %w", r.Index, r.Kind, err)
 	}
-	report(r.Witness, witness)
 	return n, nil
-}
-
-// report reports a version to a witness, which may be nil.
-func report(w *state.Witness, version uint64) {
-	if w != nil {
-		w.Report(version)
-	}
 }
 
 // readSlowly runs a request that can take long, when one of the connections for such requests is free.

@@ -16,7 +16,7 @@ import (
 const maxSeals = 256
 
 // Seal implements state.Store with a transaction per 256 shards. The failure of a transaction does not change the
-// results of the others.
+// results of the others. The transaction locks each fence that it does not raise, so a repeated or refused seal waits for the standbys, too.
 //
 // A seal waits for running commits under the old fence, and for those that have locked its session. Row locks are not fair in
 // PostgreSQL: as long as new commits share a lock, they overtake a seal that waits for it. So after a quarter of a second for one lock, or

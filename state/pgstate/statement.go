@@ -51,6 +51,9 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 			return err
 		}
 		err = b.run(ctx, c.Conn().PgConn())
+		if b.refused != nil && err == nil {
+			return s.tables.AwaitStandbys(ctx, c)
+		}
 		if !b.hasBegun() {
 			return err
 		}

@@ -27,13 +27,8 @@ const (
 	unknownStatement      = "26000"
 )
 
-var (
-	// errUnsent is the error of a request that got no connection.
-	errUnsent = errors.New("got no connection to PostgreSQL")
-	// ErrUnreplicated is the error of a write that is committed on this server, but was not confirmed by the required
-	// standbys.
-	ErrUnreplicated = errors.New("the wait for synchronous replication was cancelled")
-)
+// errUnsent is the error of a request that got no connection.
+var errUnsent = errors.New("got no connection to PostgreSQL")
 
 // MaxAttempts limits the attempts of Send. The server detects a deadlock after one second (deadlock_timeout), so few
 // attempts are enough.
@@ -167,16 +162,4 @@ func explain(ctx context.Context, err error) error {
 		return fmt.Errorf("%w: %w", ended, err)
 	}
 	return err
-}
-
-// unreplicatedNote is a key in a connection's custom data.
-const unreplicatedNote = "cajun: not replicated"
-
-// noteUnreplicated records the warning that a commit's wait for its synchronous standbys was cancelled. The server then
-// reports success, but a failover may undo the commit. The warning has no code, and its text is localised. So the name
-// of the server's routine identifies it.
-func noteUnreplicated(c *pgconn.PgConn, n *pgconn.Notice) {
-	if n.Routine == "SyncRepWaitForLSN" {
-		c.CustomData()[unreplicatedNote] = true
-	}
 }

@@ -66,7 +66,8 @@
 // journal.Flush.findStored sends a probe: it writes the old state of one changed actor under the version that the commit requires.
 //
 //   - If the probe is stored, the commit never can be. The batch is written again with the new version, a few times at most.
-//   - If the version has changed, the record has the ID of the write that has won: the commit or the probe.
+//   - If the version has changed, the record has the ID of the write that has won: the commit or the probe. The store has refused the probe
+//     only after its standbys had that write.
 //   - If the shard has a new fence, or has left the node, the next changed actor of the batch is probed. If none is left, the batch
 //     aborts with the outcome MaybeExecuted.
 //

@@ -281,7 +281,7 @@ var resolvePause = sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Sec
 //
 // findStored writes the old state under that version. If the write succeeds, none of the commits was stored, and none
 // ever will be, however late it arrives. If the version has changed, the record contains the ID of the commit that
-// changed it. Neither case depends on a clock.
+// changed it. Neither case depends on a clock. The refusal of the write confirms that commit, so no failover can undo it: see state.Store.
 func (a *Actor) findStored(ctx context.Context, ids ...[]byte) (stored []byte, err error) {
 	probe := a.shard.Journal.commitID()
 	used := a.life().usedAt(a.state)

@@ -3,6 +3,7 @@ package journal
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -236,10 +237,25 @@ func (a Writer) Adopt() {
 // the attempts. It returns an *Error if the shard has a new owner, or if the store does not answer.
 func (a *Actor) Resolve(ctx context.Context, ids ...[]byte) (id []byte, err error) {
 	a.assertLocked()
-	if slices.ContainsFunc(ids, func(id []byte) bool { return bytes.Equal(id, a.loaded[:]) }) {
-		return bytes.Clone(a.loaded[:]), nil // the actor was loaded after the commit
+	wasLoadedAfterCommit := slices.ContainsFunc(ids, func(id []byte) bool { return bytes.Equal(id, a.loaded[:]) })
+	if !wasLoadedAfterCommit {
+		return a.findStored(ctx, ids...)
 	}
-	return a.findStored(ctx, ids...)
+	if err := a.confirmLoad(ctx); err != nil {
+		return nil, unknownOutcome(err)
+	}
+	return bytes.Clone(a.loaded[:]), nil
+}
+
+// confirmLoad returns when the store has confirmed the loaded version. A load may show a commit that a failover can still undo: see state.Store.
+func (a *Actor) confirmLoad(ctx context.Context) error {
+	for n := 1; ; n++ {
+		err := a.shard.Journal.write([]state.Commit{a.Check()}, true)
+		isRefused := notWritten(err) && !errors.Is(err, state.ErrFull)
+		if err == nil || isRefused || !resolvePause.Wait(ctx, n) {
+			return err
+		}
+	}
 }
 
 // TakesPrepared is Takes for the prepared turns.

@@ -154,6 +154,35 @@ func TestResolve(t *testing.T) {
 	}
 }
 
+// TestResolveAfterLoad loads an actor while its commit is in doubt. The load may show a commit that a failover can still undo, so only
+// the answer to a write ends the doubt.
+func TestResolveAfterLoad(t *testing.T) {
+	t.Parallel()
+	bubble.Test(t, func(t *testing.T) {
+		b := newFixture(t)
+		p := prepare(t, b.load("b", mine), "one")
+		if err := b.load("a", mine).Commit(t.Context(), with(1, "new", p.Commit)); err != nil {
+			t.Fatal(err)
+		}
+		other := b.load("b", mine)
+
+		b.store.SetPlan(func(statetest.Write) statetest.Fate { return statetest.Hide })
+		limited, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		id, err := other.Resolve(limited, p.ID)
+		if e, ok := errors.AsType[*journal.Error](err); id != nil || !ok || e.Outcome != guarantee.MaybeExecuted {
+			t.Errorf("without an answer, Resolve = %x, %v", id, err)
+		}
+
+		b.store.SetPlan(statetest.CommitScript(statetest.Lose, statetest.Hide))
+		id, err = other.Resolve(t.Context(), p.ID)
+		if err != nil || !slices.Equal(id, p.ID) {
+			t.Errorf("Resolve = %x, %v", id, err)
+		}
+		b.wantStates("new", "one")
+	})
+}
+
 // TestRefusedTogether checks that a turn is not stored if an actor in Delta.With has changed or moved. The error must
 // distinguish that from the loss of the actor's own shard.
 func TestRefusedTogether(t *testing.T) {
