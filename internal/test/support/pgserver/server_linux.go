@@ -22,13 +22,15 @@ import (
 // Server is a PostgreSQL server with its data in a temporary folder.
 type Server struct {
 	// Conn is the connection string. It contains the path of a socket.
-	Conn     string
-	dir      string
+	Conn string
+	// Dir is the folder of the socket, which is the host in a connection string.
+	Dir      string
 	bin      string
 	identity *syscall.Credential
 	process  *os.Process
 	// ended is closed when the process has ended.
-	ended <-chan struct{}
+	ended    <-chan struct{}
+	isFrozen bool
 }
 
 // Start starts a PostgreSQL server, and returns its connection string. The settings have the format of postgresql.conf,
@@ -47,16 +49,31 @@ func New(settings string) (*Server, error) {
 	if bin == "" {
 		return nil, ErrNone
 	}
+	s, err := reserve(bin)
+	if err != nil {
+		return nil, err
+	}
+	err = s.create(settings)
+	if err == nil {
+		err = s.Start()
+	}
+	if err != nil {
+		s.Stop()
+		return nil, err
+	}
+	return s, nil
+}
+
+// reserve returns a server that has only its folder.
+func reserve(bin string) (*Server, error) {
 	// TMPDIR may be too long for the path of a socket.
 	dir, err := os.MkdirTemp("/tmp", "cajun-pg-")
 	if err != nil {
 		return nil, err
 	}
-	s := &Server{Conn: fmt.Sprintf("host=%s user=postgres dbname=postgres", dir), dir: dir, bin: bin}
-	err = s.create(settings)
-	if err == nil {
-		err = s.Start()
-	}
+	s := &Server{Dir: dir, bin: bin}
+	s.Conn = Hosts(s)
+	s.identity, err = Unprivileged(dir)
 	if err != nil {
 		s.Stop()
 		return nil, err
@@ -105,32 +122,37 @@ func Unprivileged(dir string) (*syscall.Credential, error) {
 	return &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}, nil
 }
 
-func (s *Server) create(settings string) (err error) {
-	s.identity, err = Unprivileged(s.dir)
-	if err != nil {
+func (s *Server) create(settings string) error {
+	if err := s.run("initdb", "-D", s.data(), "-U", "postgres", "-A", "trust", "-E", "UTF8", "--locale=C", "--no-sync"); err != nil {
 		return err
 	}
-	data := filepath.Join(s.dir, "data")
-	initdb := exec.Command(filepath.Join(s.bin, "initdb"), "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8",
-		"--locale=C", "--no-sync")
-	initdb.Dir = s.dir
-	initdb.SysProcAttr = &syscall.SysProcAttr{Credential: s.identity}
-	if out, err := initdb.CombinedOutput(); err != nil {
-		return fmt.Errorf("initdb: %w\n%s", err, out)
+	return os.WriteFile(filepath.Join(s.data(), "postgresql.auto.conf"), []byte("shared_buffers = 64MB\n"+settings), 0o600)
+}
+
+// data returns the data directory.
+func (s *Server) data() string { return filepath.Join(s.Dir, "data") }
+
+// run runs a program of PostgreSQL as the user of the server.
+func (s *Server) run(program string, args ...string) error {
+	cmd := exec.Command(filepath.Join(s.bin, program), args...)
+	cmd.Dir = s.Dir
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: s.identity}
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w\n%s", program, err, out)
 	}
-	return os.WriteFile(filepath.Join(data, "postgresql.auto.conf"), []byte("shared_buffers = 64MB\n"+settings), 0o600)
+	return nil
 }
 
 // Start starts the server again after Kill, and waits until it answers.
 func (s *Server) Start() error {
-	log, err := os.Create(filepath.Join(s.dir, "log"))
+	log, err := os.Create(filepath.Join(s.Dir, "log"))
 	if err != nil {
 		return err
 	}
 	defer log.Close()
-	postgres := exec.Command(filepath.Join(s.bin, "postgres"), "-D", filepath.Join(s.dir, "data"), "-k", s.dir,
+	postgres := exec.Command(filepath.Join(s.bin, "postgres"), "-D", s.data(), "-k", s.Dir,
 		"-c", "listen_addresses=", "-c", "max_connections=200")
-	postgres.Dir = s.dir
+	postgres.Dir = s.Dir
 	postgres.Stdout = log
 	postgres.Stderr = log
 	postgres.SysProcAttr = &syscall.SysProcAttr{Credential: s.identity, Pdeathsig: syscall.SIGQUIT, Setpgid: true}
@@ -140,6 +162,7 @@ func (s *Server) Start() error {
 	}
 	s.process = postgres.Process
 	s.ended = ended
+	s.isFrozen = false
 	if err := s.await(); err != nil {
 		out, _ := os.ReadFile(log.Name())
 		return fmt.Errorf("%w\n%s", err, out)
@@ -150,21 +173,45 @@ func (s *Server) Start() error {
 // Kill kills all processes of the server, like a crash of its machine. It waits for their end, because a new server does not
 // start while one of them has the shared memory.
 func (s *Server) Kill() {
-	_ = s.process.Signal(syscall.SIGSTOP) // so that it starts no further children
-	awaitState(s.process.Pid, "TZ")
-	list, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/children", s.process.Pid, s.process.Pid))
-	var children []int
-	for _, child := range strings.Fields(string(list)) {
-		if pid, err := strconv.Atoi(child); err == nil {
-			children = append(children, pid)
-			_ = syscall.Kill(pid, syscall.SIGKILL)
-		}
-	}
+	children := s.signalChildren(syscall.SIGKILL)
 	for _, pid := range children {
 		awaitState(pid, "Z")
 	}
 	_ = s.process.Kill()
 	<-s.ended
+}
+
+// Freeze stops all processes of the server with SIGSTOP, like a machine that hangs. Its connections stay open.
+func (s *Server) Freeze() {
+	children := s.signalChildren(syscall.SIGSTOP)
+	for _, pid := range children {
+		awaitState(pid, "TZ")
+	}
+	s.isFrozen = true
+}
+
+// Thaw lets the server continue after Freeze.
+func (s *Server) Thaw() {
+	s.signalChildren(syscall.SIGCONT)
+	_ = s.process.Signal(syscall.SIGCONT)
+	s.isFrozen = false
+}
+
+// signalChildren sends a signal to the children of the server's first process, and returns them. It leaves the first process
+// stopped, so that it starts no further ones.
+func (s *Server) signalChildren(signal syscall.Signal) (children []int) {
+	if err := s.process.Signal(syscall.SIGSTOP); err != nil {
+		return nil // it has ended
+	}
+	awaitState(s.process.Pid, "TZ")
+	list, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%d/children", s.process.Pid, s.process.Pid))
+	for child := range strings.FieldsSeq(string(list)) {
+		if pid, err := strconv.Atoi(child); err == nil {
+			children = append(children, pid)
+			_ = syscall.Kill(pid, signal)
+		}
+	}
+	return children
 }
 
 // awaitState waits until a process is gone, or has one of these states of /proc/PID/stat. It gives up after 20 s.
@@ -182,6 +229,9 @@ func awaitState(pid int, states string) {
 
 // Stop ends the server, and deletes its data.
 func (s *Server) Stop() {
+	if s.isFrozen {
+		s.Thaw()
+	}
 	if s.process != nil {
 		_ = s.process.Signal(syscall.SIGINT) // fast shutdown
 		select {
@@ -190,7 +240,7 @@ func (s *Server) Stop() {
 			s.Kill()
 		}
 	}
-	_ = os.RemoveAll(s.dir)
+	_ = os.RemoveAll(s.Dir)
 }
 
 func (s *Server) await() error {
