@@ -17,7 +17,7 @@ func AsReader(ctx context.Context) context.Context { return readonly.With(ctx) }
 // IsReader reports whether a context is from AsReader.
 func IsReader(ctx context.Context) bool { return readonly.Is(ctx) }
 
-// chooseServer sets which hosts of a list the pool accepts, and then calls fitServer.
+// chooseServer sets which hosts of a list the pool accepts, and then calls fitSupportedServer.
 //
 // A reader follows target_session_attrs. Without that, it prefers the primary, because a standby may lack the latest commits.
 func chooseServer(ctx context.Context, pool *pgxpool.Config) (pooled bool, err error) {
@@ -26,17 +26,17 @@ func chooseServer(ctx context.Context, pool *pgxpool.Config) (pooled bool, err e
 		conn.ValidateConnect = writable(conn.ValidateConnect)
 	}
 	if conn.ValidateConnect != nil {
-		return fitServer(ctx, pool)
+		return fitSupportedServer(ctx, pool)
 	}
 
 	conn.ValidateConnect = isPrimary
-	pooled, err = fitServer(ctx, pool)
+	pooled, err = fitSupportedServer(ctx, pool)
 	if !errors.Is(err, ErrStandby) {
 		return pooled, err
 	}
 
 	conn.ValidateConnect = nil
-	return fitServer(ctx, pool)
+	return fitServer(ctx, pool) // the first attempt has checked the engine
 }
 
 // isPrimary returns ErrStandby for a standby. Unlike writable, it accepts a role whose transactions are read-only.

@@ -208,9 +208,13 @@ func (t Tables) migrate(ctx context.Context, c *pgxpool.Conn) (err error) {
 	}
 	for _, step := range t.Steps[version:] {
 		version++
-		if err := t.runStep(ctx, tx, version, step); err != nil {
+		err := t.runStep(ctx, tx, version, step)
+		if Code(err) == insufficientPrivilege {
 			return fmt.Errorf("cannot migrate schema %q to version %d; its role must be allowed to create tables and "+
 				"functions: %w", t.Schema, version, err)
+		}
+		if err != nil {
+			return fmt.Errorf("cannot migrate schema %q to version %d: %w", t.Schema, version, err)
 		}
 	}
 	if err := tx.Commit(ctx); err != nil {
