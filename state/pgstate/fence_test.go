@@ -179,34 +179,99 @@ func TestSealAmongCommits(t *testing.T) {
 	}
 }
 
-// TestSealTakesTheTable checks a seal that has waited too long for the lock of a row. It starts again with a lock of
-// the whole table, so no later commit can overtake it.
+// TestSealTakesTheTable checks a seal that is overtaken. The lock of the row passes from one transaction to the next without a gap, so only
+// the lock of the table ends that.
 func TestSealTakesTheTable(t *testing.T) {
+	t.Parallel()
 	s := open(t, newSchema(t))
-	watch := admin(t)
 	mustSeal(t, s, older)
-	h := holdCommit(t, s, deadline(t), aCommit(older, 0, "slow"))
+	share := inSchema(s.schema, "begin; select from {schema}.fences for share")
+	holder, next, watch := admin(t), admin(t), admin(t)
+	holder.exec(share)
 	sealed := make(chan error, 1)
 	go func() { sealed <- seal(s, deadline(t), newer) }()
-	until(t, "the seal waits for the table", func() bool {
-		return watch.number("select count(*) from pg_locks where mode = 'ExclusiveLock' and not granted and relation = $1::regclass", s.schema+".fences") == 1
+
+	until(t, "the seal has returned", func() bool {
+		shared := make(chan error, 1)
+		go func() {
+			_, err := next.Exec(next.ctx, share)
+			shared <- err
+		}()
+		until(t, "the next transaction has the row, or waits for the table", func() bool {
+			return len(shared) > 0 || watch.awaitingTable(s.schema) > 1
+		})
+		holder.exec("rollback")
+		if err := <-shared; err != nil {
+			t.Fatal(err)
+		}
+		holder, next = next, holder
+		return len(sealed) > 0
 	})
-	// A commit that starts now waits. Without the lock of the table, it would share the row's lock.
-	other := aCommit(older, 0, "next")
-	other.Actor.Key = "b"
-	other.Put = nil
-	late := make(chan error, 1)
-	go func() { late <- s.Commit(deadline(t), []state.Commit{other}) }()
-	until(t, "all three wait", func() bool { return watch.waiting(s.schema) == 3 })
+	holder.exec("rollback")
+	if err := <-sealed; err != nil {
+		t.Error(err)
+	}
+}
+
+// awaitingTable returns the number of connections that wait for a lock of the table fences.
+func (r *raw) awaitingTable(schema string) int {
+	r.Helper()
+	return r.number("select count(*) from pg_locks where locktype = 'relation' and not granted and relation = $1::regclass", schema+".fences")
+}
+
+// TestBlockedSealStopsNoOthers lets a seal wait for a blocked commit: one of its shard, and one of another shard of the old owner.
+func TestBlockedSealStopsNoOthers(t *testing.T) {
+	t.Parallel()
+	for name, blocked := range map[string][]state.Commit{
+		"the shard":   {writing(1, "a", 1)},
+		"the session": {writing(0, "a", 1), writing(0, "c", 1)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s := openWithActors(t)
+			third := state.Fence{Epoch: 1, Session: "third owner"}
+			if err := sealOf(t, s, 2, third); err != nil {
+				t.Fatal(err)
+			}
+			watch := admin(t)
+			h := hold(t, s, deadline(t), holdRow, blocked...)
+			sealed := make(chan error, 1)
+			go func() { sealed <- sealOf(t, s, 1, newer) }()
+
+			const waitingSeal = `select coalesce(min((extract(epoch from xact_start) * 1e6)::bigint), 0) from pg_stat_activity
+				where application_name = $1 and wait_event_type = 'Lock' and query like '%seal_v4%'`
+			attempts := map[int]bool{0: true}
+			var version uint64
+			until(t, "the seal has made five attempts", func() bool {
+				if watch.awaitingTable(s.schema) > 0 {
+					t.Fatal("the seal waits for the table, and holds back the commits of all nodes")
+				}
+				mustCommit(t, s, underFence(third, writing(2, "a", version)))
+				version++
+				attempts[watch.number(waitingSeal, s.schema)] = true
+				return len(attempts) > 5
+			})
+			h.release()
+			if err := errors.Join(<-h.done, <-sealed); err != nil {
+				t.Error(err)
+			}
+		})
+	}
+}
+
+// TestSealLeavesTheTable checks a seal that asks for the table just after a commit has got blocked.
+func TestSealLeavesTheTable(t *testing.T) {
+	t.Parallel()
+	s := openWithActors(t)
+	h := hold(t, s, deadline(t), holdRow, writing(0, "a", 1))
+	_, err := s.sendSeals(deadline(t), []state.Seal{{Shard: actorOf(1, "").Shard, Fence: newer}}, true)
+	if pgclient.Code(err) != lockNotAvailable {
+		t.Errorf("got %v, want the end of its wait", err)
+	}
 	h.release()
-	if err := errors.Join(<-h.done, <-sealed); err != nil {
-		t.Fatal(err)
+	if err := <-h.done; err != nil {
+		t.Error(err)
 	}
-	var fenced *state.FencedError
-	if err := <-late; !errors.As(err, &fenced) {
-		t.Errorf("the commit that came after the seal: %v", err)
-	}
-	wantRecord(t, s, newer, 1, "slow")
 }
 
 // TestSealIsBounded checks a seal that takes long without a long wait for one lock, as among the commits of many shards.
@@ -220,7 +285,7 @@ end $$; create trigger slow before insert on {schema}.fences execute function {s
 	mustSeal(t, s, older)
 	admin(t).exec(inSchema(s.schema, "drop trigger slow on {schema}.fences"))
 	mustSeal(t, s, newer)
-	if limit, err := pgclient.Query(deadline(t), s.connections, pgclient.One[string], "show statement_timeout"); limit != "0" {
+	if limit, err := pgclient.Query(deadline(t), s.connections, pgclient.One[string], "select current_setting('statement_timeout')"); limit != "0" {
 		t.Errorf("after a seal, the connection has the timeout %s: %v", limit, err)
 	}
 }

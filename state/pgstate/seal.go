@@ -3,6 +3,7 @@ package pgstate
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -18,10 +19,8 @@ const maxSeals = 256
 // Seal implements state.Store with a transaction per 256 shards. The failure of a transaction does not change the
 // results of the others. The transaction locks each fence that it does not raise, so a repeated or refused seal waits for the standbys, too.
 //
-// A seal waits for running commits under the old fence, and for those that have locked its session. Row locks are not fair in
-// PostgreSQL: as long as new commits share a lock, they overtake a seal that waits for it. So after a quarter of a second for one lock, or
-// a second for all, the seal starts again with a lock of the whole table. Running commits can then finish, and new commits of all shards
-// wait until the seal is done.
+// A seal waits for running commits under the old fence, and for those that have locked its session. It releases its locks after a quarter
+// of a second for one lock, or a second for all, and starts again. So a commit that is blocked delays only the seal.
 func (s *Store) Seal(ctx context.Context, all []state.Seal) []error {
 	ctx, leave, err := s.connections.Enter(ctx)
 	if err == nil {
@@ -32,10 +31,7 @@ func (s *Store) Seal(ctx context.Context, all []state.Seal) []error {
 
 // sealGroup sends seals in one transaction, and returns their errors.
 func (s *Store) sealGroup(ctx context.Context, group []state.Seal) []error {
-	current, err := s.sendSeals(ctx, group, false)
-	if code := pgclient.Code(err); code == lockNotAvailable || (code == queryCanceled && ctx.Err() == nil) {
-		current, err = s.sendSeals(ctx, group, true)
-	}
+	current, err := s.sealBetweenCommits(ctx, group)
 	errs := make([]error, len(group))
 	for i, seal := range group {
 		if err != nil {
@@ -48,9 +44,45 @@ func (s *Store) sealGroup(ctx context.Context, group []state.Seal) []error {
 	return errs
 }
 
-// limitSeal bounds the first attempt of a seal. The lock_timeout in seal_v4 begins again for each shard. The function cannot set this
-// limit, because a running statement keeps its timeout.
-const limitSeal = `select set_config('statement_timeout', '1s', true)`
+// sealBetweenCommits repeats sendSeals until it has got its locks, or ctx ends.
+//
+// Row locks are not fair in PostgreSQL: as long as new commits share a lock, they overtake a seal that waits for it. The lock of the table
+// is fair, so all commits of all nodes wait behind it. A seal asks for that one only if it was overtaken: no transaction has run during
+// the whole of its last attempt.
+func (s *Store) sealBetweenCommits(ctx context.Context, group []state.Seal) (map[int]state.Fence, error) {
+	var before []string
+	wasOvertaken := false
+	for attempt := 1; ; attempt++ {
+		current, err := s.sendSeals(ctx, group, wasOvertaken)
+		code := pgclient.Code(err)
+		hasTimedOut := code == lockNotAvailable || code == queryCanceled
+		if !hasTimedOut || ctx.Err() != nil {
+			return current, err
+		}
+
+		running, err := pgclient.Query(ctx, s.connections, pgclient.All(pgx.RowTo[string]), inSchema(s.schema, listRunning))
+		if err != nil {
+			return nil, err
+		}
+		isBlocked := slices.ContainsFunc(running, func(transaction string) bool { return slices.Contains(before, transaction) })
+		wasOvertaken = attempt > 1 && !isBlocked
+		before = running
+	}
+}
+
+// listRunning lists the transactions for which a lock of the whole table would wait. Every role may ask.
+const listRunning = `
+select virtualtransaction from pg_catalog.pg_locks
+where relation = '{schema}.fences'::regclass and granted and mode <> 'AccessShareLock'
+  and database = (select oid from pg_catalog.pg_database where datname = current_database())`
+
+const (
+	// limitRows bounds an attempt with row locks. The lock_timeout in seal_v4 begins again for each shard. The function cannot set this
+	// limit, because a running statement keeps its timeout.
+	limitRows = `select set_config('statement_timeout', '1s', true)`
+	// limitTable bounds how long other commits wait behind the lock of the table, if a commit has got blocked since listRunning.
+	limitTable = `select set_config('lock_timeout', '250ms', true)`
+)
 
 // sendSeals calls seal_v4, with or without a lock of the whole table. It returns the stored fences of the shards that
 // were refused. The map's keys are positions in the group, starting with 1.
@@ -67,8 +99,10 @@ func (s *Store) sendSeals(ctx context.Context, group []state.Seal, table bool) (
 	var current map[int]state.Fence
 	err := s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
 		var batch pgx.Batch // one transaction, and one round trip
-		if !table {
-			batch.Queue(limitSeal)
+		if table {
+			batch.Queue(limitTable)
+		} else {
+			batch.Queue(limitRows)
 		}
 		current = make(map[int]state.Fence)
 		batch.Queue(s.sql.seal, kinds, shards, epochs, sessions, table).Query(func(rows pgx.Rows) error {
