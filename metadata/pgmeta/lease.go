@@ -7,6 +7,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/metadata"
 )
 
@@ -66,7 +67,7 @@ func (s *Store) Revoke(ctx context.Context, id metadata.LeaseID) error {
 		return err
 	}
 	defer leave()
-	_, err = s.changeLease(ctx, "the end of a lease", s.sql.revoke, id)
+	_, err = s.changeLease(ctx, "the end of a lease", s.connections.Guard.Of(s.sql.revoke), id)
 	return err
 }
 
@@ -76,7 +77,7 @@ func (s *Store) changeLease(ctx context.Context, what, sql string, id metadata.L
 		tag, err := c.Exec(ctx, sql, int64(id))
 		exists = tag.RowsAffected() > 0
 		if err != nil || exists {
-			return err
+			return pgclient.ExplainGuard(err)
 		}
 		return s.tables.AwaitStandbys(ctx, c)
 	})

@@ -119,3 +119,41 @@ func TestPublication(t *testing.T) {
 		}
 	}
 }
+
+// TestReplacedEntries lets each request that compares or reads entries wait for an administrator who replaces their table.
+func TestReplacedEntries(t *testing.T) {
+	t.Parallel()
+	for name, finds := range map[string]func(*Store) (bool, error){
+		"Get": func(s *Store) (bool, error) {
+			_, exists, err := s.Get(pgtest.Deadline(t), "key")
+			return exists, err
+		},
+		"List": func(s *Store) (bool, error) {
+			list, err := s.List(pgtest.Deadline(t), "")
+			return len(list.Entries) == 1, err
+		},
+		"Commit": func(s *Store) (bool, error) {
+			r, err := s.Commit(pgtest.Deadline(t), metadata.Txn{If: []metadata.Cond{metadata.Present("key")}})
+			return r.Applied, err
+		},
+	} {
+		schema := pgtest.Schema(t)
+		s := open(t, schema, func(c *pgxpool.Config) { c.ConnConfig.RuntimeParams["default_transaction_isolation"] = "repeatable read" })
+		put(t, s, "key", "value", 0)
+		admin := pgtest.Connect(t, pgtest.Server(t))
+		observer := pgtest.Connect(t, pgtest.Server(t))
+		admin.Do(pgclient.InSchema(schema, "begin; lock table {schema}.metadata_entries"))
+
+		got := make(chan string, 1)
+		go func() { got <- fmt.Sprint(finds(s)) }()
+		pgtest.Until(t, "the request waits", func() bool {
+			return observer.Number("select count(*) from pg_stat_activity where application_name = $1 and wait_event_type = 'Lock'", schema) > 0
+		})
+		admin.Do(pgclient.InSchema(schema, `alter table {schema}.metadata_entries rename to before;
+			create table {schema}.metadata_entries (like {schema}.before including all);
+			insert into {schema}.metadata_entries table {schema}.before; commit`))
+		if got := <-got; got != "true <nil>" {
+			t.Errorf("%s finds the entry: %s", name, got)
+		}
+	}
+}

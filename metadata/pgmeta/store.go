@@ -90,7 +90,10 @@ left join {schema}.metadata_entries e
   on e.key >= $1::bytea
   and e.key < coalesce($2::bytea, (select key || '\x00' from {schema}.metadata_entries order by key desc limit 1))
 where r.id = 1 order by e.key`),
+		// The server locks the table of "locked" before its snapshot. The stable function that compares the conditions would lock it
+		// afterwards, and take it for empty if an administrator has replaced it meanwhile.
 		commit: in(`
+with locked as (select from {schema}.metadata_entries)
 select applied, gone, revision
 from {schema}.metadata_commit_v1($1::bigint[], $2::bytea[], $3::bigint[], $4::bytea[], $5::bytea[], $6::bigint[])`),
 		grant: in(`
@@ -190,8 +193,9 @@ func (s *Store) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, er
 	var r metadata.Result
 	var gone bool
 	err = s.write(ctx, "the commit", func(ctx context.Context, c *pgxpool.Conn) error {
-		if err := c.QueryRow(ctx, s.sql.commit, commitArgs(t)...).Scan(&r.Applied, &gone, &r.Revision); err != nil {
-			return err
+		err := c.QueryRow(ctx, s.connections.Guard.Of(s.sql.commit), commitArgs(t)...).Scan(&r.Applied, &gone, &r.Revision)
+		if err != nil {
+			return pgclient.ExplainGuard(err)
 		}
 		hasLockedRevision := r.Applied && len(t.Then) > 0
 		if hasLockedRevision {
@@ -238,15 +242,9 @@ func commitArgs(t metadata.Txn) []any {
 	return []any{kinds, condKeys, revisions, keys, values, leases}
 }
 
-const serializationFailure = "40001"
-
-// write sends a request that writes. If the connections use a higher isolation level than read committed, the server
-// refuses concurrent transactions. Then write repeats the request until ctx ends.
+// write sends a request that writes.
 func (s *Store) write(ctx context.Context, what string, do func(context.Context, *pgxpool.Conn) error) error {
 	err := s.connections.Send(ctx, do)
-	for pgclient.Code(err) == serializationFailure && ctx.Err() == nil {
-		err = s.connections.Send(ctx, do)
-	}
 	if pgclient.IsFull(err) {
 		err = fmt.Errorf("%w: %w", metadata.ErrFull, err)
 	}

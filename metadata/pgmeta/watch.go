@@ -13,7 +13,6 @@ import (
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/internal/feed"
 )
@@ -179,7 +178,7 @@ func (s *Store) read(ctx context.Context) error {
 			return nil
 		}
 		revisions, keys, hashes := landmarkArgs(r.landmarks)
-		return pgclient.ReadByKey(ctx, c, r.scan, s.sql.changes, r.after, revisions, keys, hashes)
+		return s.connections.ReadByKey(ctx, c, r.scan, s.sql.changes, r.after, revisions, keys, hashes)
 	})
 	if errors.Is(err, errWentBack) {
 		return s.skipLost(ctx, r.known)

@@ -25,14 +25,15 @@ func mayBeHidden(code string) bool {
 // keeps no answer, because a table can change at any time.
 type encoder struct {
 	connections *pgclient.Connections
+	tables      pgclient.Tables
 	// asking has a token for each request. A request waits if its table is locked, and must leave connections for commits.
 	asking chan struct{}
 	// reading has a further token for each query of the program, so that these leave room for the requests about types.
 	reading chan struct{}
 }
 
-func newEncoder(cs *pgclient.Connections, maxConns int32) *encoder {
-	return &encoder{connections: cs, asking: make(chan struct{}, max(1, maxConns/2)),
+func newEncoder(cs *pgclient.Connections, tables pgclient.Tables, maxConns int32) *encoder {
+	return &encoder{connections: cs, tables: tables, asking: make(chan struct{}, max(1, maxConns/2)),
 		reading: make(chan struct{}, max(1, maxConns/3))}
 }
 

@@ -129,15 +129,20 @@ func TestInheritance(t *testing.T) {
 	}
 }
 
-// TestReadsWaitForPartitions lets each read wait for an administrator who replaces one of its tables.
+// TestReadsWaitForPartitions lets each read wait for an administrator who replaces one of its tables. The URL asks for
+// isolation levels at which the read would miss the rows.
 func TestReadsWaitForPartitions(t *testing.T) {
 	t.Parallel()
-	for _, mode := range []pgx.QueryExecMode{pgx.QueryExecModeCacheStatement, pgx.QueryExecModeExec} {
+	for mode, level := range map[pgx.QueryExecMode]pgx.TxIsoLevel{
+		pgx.QueryExecModeCacheStatement: pgx.RepeatableRead,
+		pgx.QueryExecModeExec:           pgx.Serializable,
+	} {
 		t.Run(mode.String(), func(t *testing.T) {
 			t.Parallel()
 			s := open(t, newSchema(t), func(c *pgxpool.Config) {
 				c.MaxConns = 1
 				c.ConnConfig.DefaultQueryExecMode = mode
+				c.ConnConfig.RuntimeParams["default_transaction_isolation"] = string(level)
 			})
 			a := admin(t)
 			observer := admin(t)
@@ -187,14 +192,51 @@ func TestReadsWaitForPartitions(t *testing.T) {
 				got := make(chan string, 1)
 				go func() { got <- fmt.Sprint(c.read()) }()
 				until(t, "the read waits", func() bool { return observer.waiting(s.schema) > 0 })
-				a.exec(inSchema(s.schema, fmt.Sprintf(`alter table {schema}.%[1]s rename to before%[2]d;
-					create table {schema}.%[1]s (like {schema}.before%[2]d including all);
-					insert into {schema}.%[1]s table {schema}.before%[2]d; commit`, c.table, n)))
+				a.replaceLocked(s.schema, c.table, n)
 				if got := <-got; got != want || !strings.HasSuffix(got, "<nil>") {
 					t.Errorf("read %d of %s: got %s, want %s", n, c.table, got, want)
 				}
 			}
 		})
+	}
+}
+
+// replaceLocked replaces a table with a copy, and commits. The number makes the name of the old table unique.
+func (r *raw) replaceLocked(schema, table string, n int) {
+	r.Helper()
+	r.exec(inSchema(schema, fmt.Sprintf(`alter table {schema}.%[1]s rename to before%[2]d;
+		create table {schema}.%[1]s (like {schema}.before%[2]d including all);
+		insert into {schema}.%[1]s table {schema}.before%[2]d; commit`, table, n)))
+}
+
+// TestMomentWaitsForPartitions begins a moment while an administrator replaces each of its tables.
+func TestMomentWaitsForPartitions(t *testing.T) {
+	t.Parallel()
+	s := open(t, newSchema(t))
+	a := admin(t)
+	observer := admin(t)
+	ctx := deadline(t)
+	q := rowQuery(testCollection, 10, state.AllKeys())
+	q.Actor = commitCrowd(t, s)[0]
+	read := func() string {
+		m, err := s.OpenMoment(ctx)
+		if err != nil {
+			return err.Error()
+		}
+		defer m.Close()
+		return fmt.Sprint(m.Load(ctx, q.Actor, older)) + fmt.Sprint(m.Scan(ctx, testShard, "", 2)) + fmt.Sprint(m.Rows(ctx, q))
+	}
+
+	want := read()
+	for n, table := range []string{"fences", "actors", "actor_rows", "collections", "collection_rows"} {
+		a.exec(inSchema(s.schema, "begin; lock table {schema}."+table))
+		got := make(chan string, 1)
+		go func() { got <- read() }()
+		until(t, "the moment waits", func() bool { return observer.waiting(s.schema) > 0 })
+		a.replaceLocked(s.schema, table, n)
+		if got := <-got; got != want || strings.Count(got, "<nil>") != 3 {
+			t.Errorf("%s: got %s, want %s", table, got, want)
+		}
 	}
 }
 

@@ -13,8 +13,11 @@ import (
 )
 
 // beginMoment begins the transaction of a moment. An open one keeps vacuum from removing old rows, so the server ends it if its reader
-// does not go on. The parameter locks the tables before the select takes the snapshot.
-const beginMoment = `begin isolation level repeatable read read only; set local idle_in_transaction_session_timeout = '5min'; %s select 1`
+// does not go on. The parameter has further tables.
+//
+// Only "lock table" takes its locks before the snapshot. With a later lock, the moment would take a replaced table for an empty one.
+const beginMoment = `begin isolation level repeatable read read only; set local idle_in_transaction_session_timeout = '5min';
+lock table {schema}.fences, {schema}.actors, {schema}.actor_rows %s in access share mode; select 1`
 
 // momentTimeout limits each statement of a moment, because nothing else notices that its connection is dead.
 const momentTimeout = time.Minute
@@ -32,13 +35,13 @@ func (s *Store) OpenMoment(ctx context.Context) (state.Moment, error) {
 	}
 	m := &moment{turn: make(chan struct{}, 1), ctx: ctx, leave: leave}
 	m.store = &Store{schema: s.schema, sql: s.sql, connections: s.connections, noCollections: s.noCollections, pinned: m}
-	locks := lockRows
+	further := ", {schema}.collections, {schema}.collection_rows"
 	if s.noCollections != nil {
-		locks = lockActors
+		further = ""
 	}
 	for range connections + 1 { // each idle connection may be dead
 		var isDead bool
-		isDead, err = m.begin(inSchema(s.schema, fmt.Sprintf(beginMoment, locks)))
+		isDead, err = m.begin(inSchema(s.schema, fmt.Sprintf(beginMoment, further)))
 		if !isDead {
 			break
 		}

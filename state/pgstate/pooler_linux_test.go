@@ -46,7 +46,7 @@ func TestPooler(t *testing.T) {
 		statetest.Run(t, func(t testing.TB) state.Store { return open(t, newSchema(t), through) })
 	})
 	t.Run("settings of the database that make requests fail", func(t *testing.T) {
-		for _, setting := range []string{"array_nulls = off", "bytea_output = escape"} {
+		for _, setting := range []string{"array_nulls = off", "bytea_output = escape", "default_transaction_isolation = serializable"} {
 			cfg := config(t, "pooler")
 			through(cfg)
 			database(t, "", setting)(cfg)

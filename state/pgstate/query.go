@@ -2,6 +2,7 @@ package pgstate
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -22,7 +23,10 @@ const queryTimeout = 5 * time.Second
 // limitIdle makes the server release the locks of a query whose node does not go on.
 const limitIdle = `, set_config('idle_in_transaction_session_timeout', '5s', true)`
 
-// ReadTables implements the interface tableReader of package cajunpg.
+// keepOnPrimary tells Pgpool-II not to send a query to a standby. Other poolers send a whole transaction to one server.
+const keepOnPrimary = "/*NO LOAD BALANCE*/ "
+
+// ReadTables implements the interface tableReader of package cajunpg. Like Find, it waits until the standbys have what it has read.
 func (e *encoder) ReadTables(ctx context.Context, earlier []state.Statement, sql string, args []any, scan func(pgx.Rows) error) error {
 	for _, slots := range []chan struct{}{e.reading, e.asking} {
 		_, leave, err := e.connections.EnterSlot(ctx, slots, "other queries of handlers still read")
@@ -38,14 +42,19 @@ func (e *encoder) ReadTables(ctx context.Context, earlier []state.Statement, sql
 		return err
 	}
 	defer leave()
+	var hasStandbys bool
 	var result error
 	err = e.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		result = readOnly(ctx, c.Conn(), earlier, sql, args, scan)
-		if c.Conn().IsClosed() && pgclient.Code(result) == "" {
+		hasStandbys, result = e.readOnly(ctx, c.Conn(), earlier, sql, args, scan)
+		isLost := c.Conn().IsClosed() && pgclient.Code(result) == ""
+		if isLost || errors.Is(result, pgclient.ErrOutdated) {
 			return result
 		}
 		return nil // the query itself has failed, and is not sent again
 	})
+	if err == nil && hasStandbys {
+		err = e.connections.Ask(ctx, e.tables.AwaitStandbys)
+	}
 	switch code := pgclient.Code(result); {
 	case err != nil:
 		return fmt.Errorf("state: the query has no answer: %w", err)
@@ -58,10 +67,12 @@ func (e *encoder) ReadTables(ctx context.Context, earlier []state.Statement, sql
 }
 
 // readOnly runs a query in a transaction that cannot write, and is rolled back.
-func readOnly(ctx context.Context, c *pgx.Conn, earlier []state.Statement, sql string, args []any, scan func(pgx.Rows) error) error {
+func (e *encoder) readOnly(ctx context.Context, c *pgx.Conn, earlier []state.Statement, sql string, args []any,
+	scan func(pgx.Rows) error) (hasStandbys bool, err error) {
 	var b statementBatch
 	b.add("begin read only")
 	b.add(countPrepared)
+	b.add(e.connections.Guard.Of("select " + pgclient.HasStandbys))
 	b.add(limitStatement + limitIdle)
 	for _, s := range earlier {
 		if isSetting(s.SQL) {
@@ -70,8 +81,12 @@ func readOnly(ctx context.Context, c *pgx.Conn, earlier []state.Statement, sql s
 		}
 	}
 	begun, err := c.PgConn().ExecBatch(ctx, &b.parts).ReadAll()
+	if hasPassedGuard := len(begun) > 2 && len(begun[2].Rows) > 0; !hasPassedGuard {
+		err = pgclient.ExplainGuard(err)
+	}
 	if err == nil {
-		rows, _ := c.Query(ctx, sql, append([]any{pgx.QueryExecModeDescribeExec}, args...)...) // rows has the error
+		hasStandbys = string(begun[2].Rows[0][0]) == "t"
+		rows, _ := c.Query(ctx, keepOnPrimary+sql, append([]any{pgx.QueryExecModeDescribeExec}, args...)...) // rows has the error
 		err = scan(rows)
 		rows.Close()
 	}
@@ -79,7 +94,7 @@ func readOnly(ctx context.Context, c *pgx.Conn, earlier []state.Statement, sql s
 	if failure != nil || len(begun) < 2 || len(begun[1].Rows) == 0 || string(begun[1].Rows[0][0]) != string(ended[len(ended)-1].Rows[0][0]) {
 		_ = c.Close(ctx) // the pool opens another one
 	}
-	return err
+	return hasStandbys, err
 }
 
 // isSetting reports whether a statement begins with a call of set_config.

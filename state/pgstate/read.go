@@ -109,7 +109,7 @@ func readRange(ctx context.Context, s *Store, r state.Range, row string, yield f
 		}
 		ctx, cancel := context.WithCancel(ctx)
 		defer cancel()
-		return pgclient.ReadByKey(ctx, c, func(rows pgx.Rows) error {
+		return s.connections.ReadByKey(ctx, c, func(rows pgx.Rows) error {
 			// The server keeps its moment while it waits for this connection, and yield may never return.
 			socket := c.Conn().PgConn().Conn()
 			keep := context.AfterFunc(ctx, func() { _ = socket.Close() })
@@ -202,7 +202,7 @@ func countRange(ctx context.Context, s *Store, r state.Range) (n int, err error)
 	}
 	var h head
 	err = readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
-		return pgclient.ReadByKey(ctx, c, func(rows pgx.Rows) error {
+		return s.connections.ReadByKey(ctx, c, func(rows pgx.Rows) error {
 			_, err := pgx.ForEachRow(rows, []any{&h.witness, &h.hasStandbys, &n}, func() error { return nil })
 			return err
 		}, inSchema(s.schema, countEntries), rangeArgs(r)...)

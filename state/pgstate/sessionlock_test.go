@@ -4,13 +4,11 @@ package pgstate
 
 import (
 	"errors"
-	"fmt"
 	"reflect"
 	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
-	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/state"
 )
@@ -102,8 +100,7 @@ func TestSessionLockHoldsNoOthers(t *testing.T) {
 	}
 }
 
-// TestSessionLockAfterWaiting lets a commit wait for another transaction. It must judge and write the rows as that one has left them,
-// at each isolation level.
+// TestSessionLockAfterWaiting lets a commit wait for another transaction. It must judge and write the rows as that one has left them.
 func TestSessionLockAfterWaiting(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {
@@ -119,24 +116,22 @@ func TestSessionLockAfterWaiting(t *testing.T) {
 		"sealed":                {sealByHand, fencedAt(1, newer), "0a1 0c1 1a1 1c1"},
 		"sealed with the table": {"lock table {schema}.fences in exclusive mode;" + sealByHand, fencedAt(1, newer), "0a1 0c1 1a1 1c1"},
 	} {
-		for _, level := range []pgx.TxIsoLevel{pgx.ReadCommitted, pgx.RepeatableRead} {
-			t.Run(fmt.Sprint(name, ", ", level), func(t *testing.T) {
-				s := openWithActors(t, func(c *pgxpool.Config) { c.ConnConfig.RuntimeParams["default_transaction_isolation"] = string(level) })
-				other := admin(t)
-				watch := admin(t)
-				other.exec(inSchema(s.schema, "begin;"+c.meanwhile))
+		t.Run(name, func(t *testing.T) {
+			s := openWithActors(t)
+			other := admin(t)
+			watch := admin(t)
+			other.exec(inSchema(s.schema, "begin;"+c.meanwhile))
 
-				done := make(chan error, 1)
-				go func() { done <- s.Commit(deadline(t), []state.Commit{writing(1, "a", 1), writing(0, "a", 1)}) }()
-				until(t, "the commit waits", func() bool { return watch.waiting(s.schema) == 1 })
-				other.exec("commit")
+			done := make(chan error, 1)
+			go func() { done <- s.Commit(deadline(t), []state.Commit{writing(1, "a", 1), writing(0, "a", 1)}) }()
+			until(t, "the commit waits", func() bool { return watch.waiting(s.schema) == 1 })
+			other.exec("commit")
 
-				if err := <-done; !reflect.DeepEqual(err, c.want) {
-					t.Errorf("got %v, want %v", err, c.want)
-				}
-				wantActors(t, s, c.stored)
-			})
-		}
+			if err := <-done; !reflect.DeepEqual(err, c.want) {
+				t.Errorf("got %v, want %v", err, c.want)
+			}
+			wantActors(t, s, c.stored)
+		})
 	}
 }
 

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
@@ -150,6 +152,9 @@ func TestAnswersAwaitStandby(t *testing.T) {
 		wantNoAnswer("Count", func(ctx context.Context) error {
 			_, err := s.Count(ctx, all)
 			return err
+		})
+		wantNoAnswer("a query of the program", func(ctx context.Context) error {
+			return s.encoder.ReadTables(ctx, nil, "select", nil, func(pgx.Rows) error { return nil })
 		})
 		wantNoAnswer("a small Read", reading(1))
 		wantNoAnswer("a large Read", reading(100))

@@ -20,9 +20,10 @@ import (
 // maxStatements limits the program's own statements in a commit.
 const maxStatements = 256
 
-// beginStatements ends the transaction with an error if commit_v4 has refused it, because division by zero is one.
+// beginStatements ends the transaction with an error if commit_v4 has refused it, because division by zero is one. It does the same on a
+// standby, which would not know of the refusal: see pgclient.Guard.
 const beginStatements = `
-select (` + countPrepared + `), 1 / (coalesce(current_setting('cajun.refused', true), '') <> 'yes')::int`
+select (` + countPrepared + `), 1 / (coalesce(current_setting('cajun.refused', true), '') <> 'yes' and not pg_is_in_recovery())::int`
 
 // limitLocks limits each wait for a lock, until the end of the transaction.
 const limitLocks = `set_config('lock_timeout', '500ms', true)`
@@ -51,10 +52,8 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 			return err
 		}
 		err = b.run(ctx, c.Conn().PgConn())
-		if b.refused != nil && err == nil {
-			return s.tables.AwaitStandbys(ctx, c)
-		}
 		if !b.hasBegun() {
+			_ = c.Conn().PgConn().Exec(ctx, "rollback").Close() // the pool closes a connection that is still in a transaction
 			return err
 		}
 		if n := b.current(); n > 0 && pgclient.Code(err) != "" {
@@ -83,10 +82,13 @@ func commitWithStatements(ctx context.Context, s *Store, commits []state.Commit)
 	case err != nil:
 		return commitError(err)
 	case b.refused != nil:
-		return b.refused.of(commits)
+		return s.confirmRefusal(ctx, b.refused, commits)
 	}
 	return nil
 }
+
+// callPart is the position of the call of commit_v4 in a statementBatch. beginStatements follows it.
+const callPart = 1
 
 // statementBatch is the message with the call of commit_v4 and the statements, and what the server has answered. The connection
 // keeps no plan of the program's statements, so they also work behind a pooler, and after a change of the program's tables.
@@ -117,7 +119,7 @@ type statementBatch struct {
 func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []state.Commit, all []transaction) (b *statementBatch, err error) {
 	sql, args := s.commitCall(commits)
 	sql = strings.Replace(sql, " from ", noteRefusal, 1)
-	b = &statementBatch{size: 1, immediate: s.immediate.known()}
+	b = &statementBatch{immediate: s.immediate.known()}
 	b.release, err = s.sequences.release(ctx, s.connections, c)
 	if s.prepares && err == nil {
 		err = b.prepare(ctx, c, append(strings.Split(resetPlainly, ";"), sql, beginStatements, limitStatement, beginLater, limitLater,
@@ -129,11 +131,14 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 	if err != nil {
 		return nil, err
 	}
+	// The transaction is explicit from its start, because Pgpool-II sends the rest of a failed implicit one to its standby.
+	b.add("begin")
 	if call := b.prepared[sql]; call != nil {
 		b.parts.ExecPrepared(call.Name, values.ParamValues, values.ParamFormats, refusalFormats)
 	} else {
 		b.parts.ExecParams(sql, values.ParamValues, nil, values.ParamFormats, refusalFormats)
 	}
+	b.size++
 	b.addOwn(beginStatements)
 	if s.needsGuard {
 		b.add(inSchema(s.schema, undoIfUnfit))
@@ -143,7 +148,6 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 		b.add(noteSettings)
 		reset = []string{resetSession}
 	}
-	b.add("begin") // includes the earlier parts. After an error, the session then waits for renewSession.
 	b.begins = append(b.begins, b.size)
 	b.addFirst(all[0])
 	limit := limitStatement
@@ -232,9 +236,9 @@ func (b *statementBatch) run(ctx context.Context, c *pgconn.PgConn) (unreadable 
 		r := results.ResultReader()
 		for r.NextRow() {
 			switch row := r.Values(); b.done {
-			case 0:
+			case callPart:
 				b.refused, unreadable = readRefusal(row)
-			case 1:
+			case callPart + 1:
 				b.preparedBefore = string(row[0])
 			case b.check:
 				b.readCheck(row)

@@ -29,6 +29,9 @@ type Connections struct {
 	Pool *pgxpool.Pool
 	// Pooled reports that there is a pooler such as pgbouncer in front of the server. Then a session has no state.
 	Pooled bool
+	// Guard is for each statement whose result has to be current. SnapshotGuard replaces it in a transaction that has locked its tables
+	// before its snapshot.
+	Guard, SnapshotGuard Guard
 	// Group contains the calls and goroutines of the store.
 	*inflight.Group
 
@@ -71,6 +74,10 @@ func Open(ctx context.Context, cfg *pgxpool.Config, closed error) (*Connections,
 	cs.Pool, err = pgxpool.NewWithConfig(ctx, cs.watched(cfg))
 	if err != nil {
 		return nil, fmt.Errorf("cannot create a connection pool: %w", err)
+	}
+	if err := cs.setGuards(ctx); err != nil {
+		cs.Close()
+		return nil, err
 	}
 	return cs, nil
 }

@@ -12,10 +12,10 @@ const byKey = `
 select pg_catalog.set_config('enable_seqscan', 'off', true), pg_catalog.set_config('enable_bitmapscan', 'off', true),
   pg_catalog.set_config('enable_sort', 'off', true), pg_catalog.set_config('jit', 'off', true)`
 
-// ReadByKey runs a statement that only reads, and passes its rows to read. The server finds the rows through indexes. Otherwise a
+// ReadByKey runs a query with the Guard, and passes its rows to read. The server finds the rows through indexes. Otherwise a
 // connection could keep a plan from the time of small tables, which reads all rows. It takes one round trip, also behind a pooler.
-func ReadByKey(ctx context.Context, c *pgxpool.Conn, read func(pgx.Rows) error, sql string, args ...any) error {
-	return SendAfter(ctx, c, byKey, read, sql, args...)
+func (cs *Connections) ReadByKey(ctx context.Context, c *pgxpool.Conn, read func(pgx.Rows) error, sql string, args ...any) error {
+	return ExplainGuard(SendAfter(ctx, c, byKey, read, cs.Guard.Of(sql), args...))
 }
 
 // SendAfter runs the statement settings and another one as one transaction in one round trip. It passes the rows of the second one
@@ -33,7 +33,7 @@ func QueryByKey[T any](ctx context.Context, cs *Connections, scan func(pgx.Rows)
 		result, err = scan(rows)
 		return err
 	}
-	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return ReadByKey(ctx, c, read, sql, args...) })
+	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return cs.ReadByKey(ctx, c, read, sql, args...) })
 	return result, err
 }
 

@@ -18,6 +18,7 @@ import (
 const (
 	serializationFailure  = "40001"
 	deadlockDetected      = "40P01"
+	divisionByZero        = "22012"
 	readOnlyTransaction   = "25006"
 	diskFull              = "53100"
 	undefinedTable        = "42P01"
@@ -60,15 +61,15 @@ func (cs *Connections) Ask(ctx context.Context, do func(context.Context, *pgxpoo
 	return err
 }
 
-// Query sends a statement with Ask, and returns what scan makes of its rows.
+// Query sends a query with Ask and the Guard, and returns what scan makes of its rows.
 func Query[T any](ctx context.Context, cs *Connections, scan func(pgx.Rows) (T, error), sql string,
 	args ...any) (result T, err error) {
 	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		rows, err := c.Query(ctx, sql, args...)
+		rows, err := c.Query(ctx, cs.Guard.Of(sql), args...)
 		if err == nil {
 			result, err = scan(rows)
 		}
-		return err
+		return ExplainGuard(err)
 	})
 	return result, err
 }

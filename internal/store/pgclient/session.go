@@ -43,20 +43,20 @@ func acceptsWrites(ctx context.Context, c *pgconn.PgConn) error {
 }
 
 // readUnfit returns the settings that differ from what the requests of the stores expect, with the right value. A role or
-// a database can have its own values. Only those with a reason make requests fail.
+// a database can have its own values. Only those with a reason make requests go wrong.
 const readUnfit = `
 select s.name, s.setting, w.value, w.reason from pg_catalog.pg_settings s join (values
   ('array_nulls', 'on', 'null in arrays would become text'),
   ('bytea_output', 'hex', 'rows could not be read'),
   ('client_encoding', 'UTF8', ''),
-  ('default_transaction_isolation', 'read committed', ''),
+  ('default_transaction_isolation', 'read committed', 'a request could take a table that is being replaced for an empty one'),
   ('lock_timeout', '0', ''),
   ('statement_timeout', '0', ''),
   ('transaction_timeout', '0', '')
 ) as w (name, value, reason) on s.name = w.name where s.setting <> w.value`
 
-// fitSession corrects these settings for new connections, except those that the program has chosen. Behind a pooler, it
-// refuses those that make requests fail.
+// fitSession corrects these settings for new connections. It keeps those without a reason if the program has chosen them. Behind a pooler,
+// it refuses those with a reason.
 func fitSession(ctx context.Context, c *pgx.Conn, pooled bool, params map[string]string) error {
 	rows, err := c.Query(ctx, readUnfit, pgx.QueryExecModeExec)
 	if err != nil {
@@ -65,7 +65,7 @@ func fitSession(ctx context.Context, c *pgx.Conn, pooled bool, params map[string
 	var name, now, value, reason string
 	_, err = pgx.ForEachRow(rows, []any{&name, &now, &value, &reason}, func() error {
 		if pooled && reason != "" {
-			return fmt.Errorf("%s is %s, so %s: set it to %s for this role or database", name, now, reason, value)
+			return fmt.Errorf("%s is %s, so %s: set it to '%s' for this role or database", name, now, reason, value)
 		}
 		if _, chosen := params[name]; !pooled && (!chosen || reason != "") {
 			params[name] = value

@@ -20,7 +20,7 @@ import (
 var ErrUnreplicated = errors.New("the wait for synchronous replication was cancelled")
 
 // HasStandbys is a condition in SQL. It is true if commits wait for standbys.
-const HasStandbys = `pg_catalog.current_setting('synchronous_standby_names') <> ''`
+const HasStandbys = `current_setting('synchronous_standby_names') <> ''`
 
 // lockVersion writes WAL without changing data, because the server logs the locks of rows. This lock conflicts with no other request.
 const lockVersion = `select from {meta} where name = 'version' and ` + HasStandbys + ` for key share`
