@@ -138,7 +138,9 @@ func TestReplacedEntries(t *testing.T) {
 		},
 	} {
 		schema := pgtest.Schema(t)
-		s := open(t, schema, func(c *pgxpool.Config) { c.ConnConfig.RuntimeParams["default_transaction_isolation"] = "repeatable read" })
+		s := open(t, schema, func(c *pgxpool.Config) {
+			c.ConnConfig.RuntimeParams["default_transaction_isolation"] = "repeatable read"
+		})
 		put(t, s, "key", "value", 0)
 		admin := pgtest.Connect(t, pgtest.Server(t))
 		observer := pgtest.Connect(t, pgtest.Server(t))
