@@ -58,7 +58,7 @@ groups:
           runbook_url: https://github.com/cajun-go/cajun/blob/main/docs/operations.md#cajunleaselate
       - alert: CajunCallsFail
         expr: |-
-          sum by (job, rpc_method) (rate(cajun_call_failures_total{cajun_outcome!="answered", rpc_response_status_code=~"unavailable|deadline_exceeded|resource_exhausted|internal|data_loss"}[2m]))
+          sum by (job, rpc_method) (rate(cajun_call_failures_total{cajun_outcome!="answered", rpc_status_code=~"unavailable|deadline_exceeded|resource_exhausted|internal|data_loss"}[2m]))
           / (
             sum by (job, rpc_method) (rate(cajun_call_failures_total[2m]))
             + (sum by (job, rpc_method) (rate(cajun_calls_total[2m])) or 0 * sum by (job, rpc_method) (rate(cajun_call_failures_total[2m])))

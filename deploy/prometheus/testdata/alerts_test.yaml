@@ -9,7 +9,7 @@ tests:
       - {series: 'cajun_members{job="c",instance="a",cajun_member_state="unreachable"}', values: '1x40'}
       - {series: 'cajun_link_unreachable{job="c",instance="a"}', values: '1x40'}
       - {series: 'cajun_suspensions_total{job="c",instance="a"}', values: '0+1x40'}
-      - {series: 'cajun_call_failures_total{job="c",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_response_status_code="unavailable"}', values: '0+60x40'}
+      - {series: 'cajun_call_failures_total{job="c",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_status_code="unavailable"}', values: '0+60x40'}
       - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="commits"}', values: '0+600x40'}
       - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="loads"}', values: '0x40'}
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '60x40'}
@@ -77,7 +77,7 @@ tests:
       - {series: 'cajun_members{job="c",instance="a",cajun_member_state="unreachable"}', values: '0x40'}
       - {series: 'cajun_link_unreachable{job="c",instance="a"}', values: '0x40'}
       - {series: 'cajun_suspensions_total{job="c",instance="a"}', values: '0x40'}
-      - {series: 'cajun_call_failures_total{job="c",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_response_status_code="unavailable"}', values: '0x40'}
+      - {series: 'cajun_call_failures_total{job="c",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_status_code="unavailable"}', values: '0x40'}
       - {series: 'cajun_admission_refused_total{job="c",instance="a",cajun_bottleneck="commits"}', values: '0x25 5000x14'} # one short burst
       - {series: 'cajun_mailbox_oldest_seconds{job="c",instance="a",cajun_kind="k"}', values: '0x40'}
       - {series: 'cajun_panics_total{job="c",instance="a",cajun_kind="k"}', values: '0x40'}

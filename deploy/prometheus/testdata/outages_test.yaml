@@ -52,7 +52,7 @@ tests:
       - {series: 'cajun_background_behind_seconds{job="cajun",instance="a",cajun_work="expiry"}', values: '0x19 15+15x8 0x51'}
       - {series: 'cajun_mailbox_oldest_seconds{job="cajun",instance="a",cajun_kind="k"}', values: '0x19 0+15x4 0x55'}
       - {series: 'cajun_calls_total{job="cajun",instance="a",rpc_method="k/M"}', values: '0+100x19 1900x4 2000+100x55'}
-      - series: 'cajun_call_failures_total{job="cajun",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_response_status_code="unavailable"}'
+      - series: 'cajun_call_failures_total{job="cajun",instance="a",rpc_method="k/M",cajun_outcome="not_executed",rpc_status_code="unavailable"}'
         values: '0x19 100+100x4 500x55'
     promql_expr_test:
       - {expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: []}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
+	semconv "go.opentelemetry.io/otel/semconv/v1.45.0"
 
 	"github.com/cajun-go/cajun/guarantee"
 )
@@ -109,7 +109,7 @@ func (c *Caller) collect(yield func(Sample)) {
 		for outcome := range c.failures[code] {
 			if n := c.failures[code][outcome].Load(); n > 0 {
 				yield(Sample{Metric: &failures, Value: float64(n), Attributes: methodAttributes(c.kind, c.method,
-					semconv.RPCResponseStatusCode(codeName(code)), outcomeKey.String(outcomeNames[outcome]))})
+					semconv.RPCStatusCode(codeName(code)), outcomeKey.String(outcomeNames[outcome]))})
 			}
 		}
 	}

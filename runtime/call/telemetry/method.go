@@ -7,7 +7,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 	"go.opentelemetry.io/otel/attribute"
-	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
+	semconv "go.opentelemetry.io/otel/semconv/v1.45.0"
 
 	"github.com/cajun-go/cajun/guarantee"
 )
@@ -130,7 +130,7 @@ func (m *MethodCounters) collect(yield func(Sample)) {
 		for code, n := range byCode {
 			if n > 0 {
 				yield(Sample{Metric: &answers, Value: float64(n), Attributes: m.attributes(
-					deliveryKey.String(levelName(level)), semconv.RPCResponseStatusCode(codeName(code)))})
+					deliveryKey.String(levelName(level)), semconv.RPCStatusCode(codeName(code)))})
 			}
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"go.opentelemetry.io/otel/attribute"
 	otelcodes "go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/propagation"
-	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
+	semconv "go.opentelemetry.io/otel/semconv/v1.45.0"
 	"go.opentelemetry.io/otel/trace"
 )
 
@@ -75,7 +75,7 @@ func (t *Tracer) attributes(s Subject, operation attribute.KeyValue) []attribute
 	method := s.Kind + "/" + s.Method
 	all := []attribute.KeyValue{KindKey.String(s.Kind), semconv.RPCMethod(method)}
 	if s.OneWay {
-		all = append(all, semconv.MessagingSystemKey.String(system), semconv.MessagingDestinationName(method), operation,
+		all = append(all, semconv.MessagingSystemNameKey.String(system), semconv.MessagingDestinationName(method), operation,
 			semconv.MessagingOperationName(operation.Value.AsString()))
 	} else {
 		all = append(all, semconv.RPCSystemNameKey.String(system))
@@ -210,7 +210,7 @@ func (s *Span) End(code connect.Code, message string) {
 	if s == nil {
 		return
 	}
-	s.span.SetAttributes(semconv.RPCResponseStatusCode(codeName(int(code))))
+	s.span.SetAttributes(semconv.RPCStatusCode(codeName(int(code))))
 	if code != 0 {
 		s.span.SetAttributes(semconv.ErrorTypeKey.String(code.String()))
 		if !s.isTurn || isFault(code) {

@@ -74,15 +74,15 @@ func TestPrometheusText(t *testing.T) {
 	const method = `{cajun_kind="bank.v1.Account",rpc_method="bank.v1.Account/Pay"`
 	for _, want := range []string{
 		"# TYPE cajun_calls_total counter\n",
-		"cajun_calls_total" + method + `,cajun_delivery="exactly_once",rpc_response_status_code="ok"} 2` + "\n",
-		"cajun_calls_total" + method + `,cajun_delivery="at_most_once",rpc_response_status_code="not_found"} 1` + "\n",
+		"cajun_calls_total" + method + `,cajun_delivery="exactly_once",rpc_status_code="ok"} 2` + "\n",
+		"cajun_calls_total" + method + `,cajun_delivery="at_most_once",rpc_status_code="not_found"} 1` + "\n",
 		"cajun_turn_duration_seconds_bucket" + method + `,le="0.005"} 2` + "\n",
 		"cajun_turn_duration_seconds_bucket" + method + `,le="+Inf"} 3` + "\n",
 		"cajun_turn_duration_seconds_sum" + method + "} 40.004\n",
 		"cajun_turn_duration_seconds_count" + method + "} 3\n",
 		`cajun_commit_size_bucket{le="4"} 1` + "\n",
 		"cajun_commit_failures_total 1\n",
-		"cajun_call_failures_total" + method + `,rpc_response_status_code="unavailable",cajun_outcome="not_executed"} 1` + "\n",
+		"cajun_call_failures_total" + method + `,rpc_status_code="unavailable",cajun_outcome="not_executed"} 1` + "\n",
 		"# HELP cajun_odd_bytes Two\\nlines.\n# TYPE cajun_odd_bytes gauge\n" + `cajun_odd_bytes{a_b="x\"\\\n"} 0.5` + "\n",
 	} {
 		if !strings.Contains(text.String(), want) {

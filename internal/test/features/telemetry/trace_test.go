@@ -70,6 +70,35 @@ func TestStatus(t *testing.T) {
 	}
 }
 
+// TestSpanAttributes spells out the names of the semantic conventions, so that a new version of them cannot rename one unnoticed.
+func TestSpanAttributes(t *testing.T) {
+	recorder := tracetest.NewSpanRecorder()
+	tracer := telemetry.NewTracer(sdk.NewTracerProvider(sdk.WithSpanProcessor(recorder)), false)
+	common := []string{"cajun.kind=bank.v1.Account", "rpc.method=bank.v1.Account/Pay", "rpc.status_code=not_found", "error.type=not_found"}
+	for isOneWay, further := range map[bool][]string{
+		false: {"rpc.system.name=cajun"},
+		true: {"messaging.system.name=cajun", "messaging.destination.name=bank.v1.Account/Pay", "messaging.operation.type=send",
+			"messaging.operation.name=send"},
+	} {
+		recorder.Reset()
+		s := subject
+		s.OneWay = isOneWay
+		_, call := tracer.StartCall(t.Context(), s, nil, false)
+		call.End(connect.CodeNotFound, "no")
+
+		var got []string
+		for _, a := range recorder.Ended()[0].Attributes() {
+			got = append(got, string(a.Key)+"="+a.Value.String())
+		}
+		want := slices.Concat(common, further)
+		slices.Sort(got)
+		slices.Sort(want)
+		if !slices.Equal(got, want) {
+			t.Errorf("got the attributes %q, want %q", got, want)
+		}
+	}
+}
+
 // BenchmarkInjectNothing measures what a call without a trace pays for the propagation.
 func BenchmarkInjectNothing(b *testing.B) {
 	tracer := telemetry.NewTracer(nil, false)
