@@ -22,6 +22,10 @@
 // broker.session.timeout.ms, which is 9 s by default, and longer if the broker was also the active controller. After about 4 s the nodes
 // end their streams, and calls between them wait or fail until Kafka works again. A node that starts meanwhile waits for up to 30 s.
 //
+// The topics need a spare replica: default.replication.factor must be greater than min.insync.replicas, for example 3 and 2. Since
+// Kafka 3.7, a topic with fewer replicas in sync than that minimum delivers nothing. Without a spare one, the calls to a node stop
+// until the broker is back.
+//
 // A node that finds a stopped topic takes no silent node for dead until about 5 s after that. So while one topic stays stopped, the crash
 // of a node can be noticed only at the end of its lease. If most nodes cannot reach a living node, its actors move to them.
 //
