@@ -92,3 +92,17 @@ func BenchmarkWindow(b *testing.B) {
 		w.Admit(id)
 	}
 }
+
+// TestWindowLargeIDs passes the numbers at which narrow types overflow. Each pair of IDs arrives in the wrong order.
+func TestWindowLargeIDs(t *testing.T) {
+	var w Window
+	for _, boundary := range []uint64{1e8, 1 << 31, 1 << 32, 1 << 38, 1 << 53} {
+		for id := boundary - 200; id < boundary+200; id += 2 {
+			isAdmitted := w.Admit(id+1) && w.Admit(id)
+			isRepeated := w.Admit(id+1) || w.Admit(id)
+			if !isAdmitted || isRepeated {
+				t.Fatalf("%d and %d are not admitted exactly once", id, id+1)
+			}
+		}
+	}
+}

@@ -50,6 +50,7 @@ func Run(t *testing.T, open func(t testing.TB) (newTransport func() link.Transpo
 		{"ReplyToClientOnly", testClientOnly},
 		{"ManySenders", testManySenders},
 		{"Numbers", testNumbers},
+		{"LargeNumbers", testLargeNumbers},
 		{"BothDial", testBothDial},
 		{"LargePayloads", testLargePayloads},
 		{"PeerTakesLess", testPeerTakesLess},

@@ -34,6 +34,7 @@ func Run(t *testing.T, open func(t testing.TB) state.Store) {
 		{"CommitNeedsSeal", testCommitNeedsSeal},
 		{"CommitComparesFence", testCommitFence},
 		{"CommitComparesVersion", testCommitVersion},
+		{"CommitComparesWholeNumbers", testCommitWidth},
 		{"CommitKeepsRecordAndRows", testCommitRows},
 		{"CommitWritesEmptyValues", testCommitEmptyValues},
 		{"CommitNothing", testCommitNothing},

@@ -1,6 +1,7 @@
 package contents
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/cajun-go/cajun/metadata"
@@ -51,7 +52,7 @@ func (h *changeLog) drop() {
 // since returns the changes after a revision.
 func (h *changeLog) since(after int64) []change {
 	i, found := slices.BinarySearchFunc(h.changes, after, func(c change, revision int64) int {
-		return int(c.revision - revision)
+		return cmp.Compare(c.revision, revision)
 	})
 	if found {
 		i++

@@ -79,3 +79,12 @@ func open() func(testing.TB) logmeta.Log {
 func TestMemory(t *testing.T) { Run(t, open()) }
 
 func TestMemoryNotifies(t *testing.T) { RunNotified(t, open()) }
+
+func TestCounters(t *testing.T) {
+	logs := open()
+	RunCounters(t, logs, func(t testing.TB, position int64) {
+		m := logs(t).(*memory)
+		m.first = position
+		m.records = [][]byte{nil}
+	})
+}
