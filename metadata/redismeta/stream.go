@@ -26,26 +26,31 @@ const (
 // The ID of a record in the stream consists of its position and a random number. So a record that replaces a lost one
 // has another ID. All scripts begin with prologue, and get the ID of the last record that this node knows, or "". They
 // return nil if the log has lost records.
+//
+// Positions stay strings. Numbers of Lua are floats, and Redis 7.2.0 to 7.2.4 passes 100000000 to a command as 1e+8.
 const (
 	prologue = `
-local function position(id) return tonumber(string.match(id, '^%d+')) end
+local function position(id) return string.match(id, '^%d+') end
 -- This write changes nothing. Servers whose data may be old refuse it: a replica, and a primary without its replicas.
 local function primary() redis.call('XTRIM', KEYS[1], 'MINID', 0) end
 
-local newest = redis.call('XREVRANGE', KEYS[1], '+', '-', 'COUNT', 1)[1]
-local last = newest and position(newest[1]) or 0
 if ARGV[1] ~= '' then
   local at = position(ARGV[1])
-  local found = redis.call('XRANGE', KEYS[1], at, at)[1]
-  if at > last or found and found[1] ~= ARGV[1] then
+  -- If the record was trimmed, this finds a later one.
+  local found = redis.call('XRANGE', KEYS[1], at, '+', 'COUNT', 1)[1]
+  local isReplaced = found and position(found[1]) == at and found[1] ~= ARGV[1]
+  if not found or isReplaced then
     primary()
     return false
   end
 end
 `
-	// appendScript also works when the memory is full. Otherwise all leases would end.
+	// appendScript gets the ID and the content of a record, and the position before it. It also works when the memory is full.
+	// Otherwise all leases would end.
 	appendScript = "#!lua flags=allow-oom" + prologue + `
-if last ~= position(ARGV[2]) - 1 then return 0 end
+local newest = redis.call('XREVRANGE', KEYS[1], '+', '-', 'COUNT', 1)[1]
+local last = newest and position(newest[1]) or '0'
+if last ~= ARGV[4] then return 0 end
 redis.call('XADD', KEYS[1], ARGV[2], 'r', ARGV[3])
 return 1`
 
@@ -118,7 +123,7 @@ func (s *stream) learn(id string) {
 // Append implements logmeta.Log.
 func (s *stream) Append(ctx context.Context, position int64, record []byte) (bool, error) {
 	id := fmt.Sprintf("%d-%d", position, rand.Uint64())
-	stored, err := s.run(ctx, s.append, s.last(), id, record)
+	stored, err := s.run(ctx, s.append, s.last(), id, record, position-1)
 	if err != nil || stored != int64(1) {
 		return false, err
 	}
