@@ -25,6 +25,11 @@ func ZooKeeper() (*Server, error) { return ZooKeeperMember(0, nil) }
 // ZooKeeperMember starts one server of several that replicate their data. It returns when a majority has started. Each
 // server has an element in members, in the form host:port:port. id is the index of this server.
 func ZooKeeperMember(id int, members []string) (*Server, error) {
+	return startZooKeeper(id, members, nil)
+}
+
+// startZooKeeper starts a server. It begins with the snapshot, unless that is nil.
+func startZooKeeper(id int, members []string, snapshot *ZooKeeperSnapshot) (*Server, error) {
 	java, err := exec.LookPath("java")
 	if err == nil {
 		_, err = os.Stat(zooKeeperJar)
@@ -34,6 +39,12 @@ func ZooKeeperMember(id int, members []string) (*Server, error) {
 	}
 	return New("zookeeper", func(s *Server) (*exec.Cmd, error) {
 		s.ready = zooKeeperReady
+		isFirstStart := s.process == nil
+		if snapshot != nil && isFirstStart {
+			if err := snapshot.write(s.Dir); err != nil {
+				return nil, err
+			}
+		}
 		// Without a limit of 0, the server refuses more than 60 connections of one host.
 		config := fmt.Sprintf("dataDir=%s\nclientPort=%d\nclientPortAddress=127.0.0.1\nmaxClientCnxns=0\n"+
 			"admin.enableServer=false\ntickTime=1000\ninitLimit=30\nsyncLimit=10\n", s.Dir, s.Port)

@@ -53,6 +53,8 @@ const (
 	firstAnswer = 2 * time.Second
 	// openTimeout limits how long Open waits for a server that answers.
 	openTimeout = 10 * time.Second
+	// maxBegins limits the attempts to begin a log. Each node that starts at the same time can spoil one attempt.
+	maxBegins = 100
 	// root is the parent of the clusters.
 	root = "/cajun/metadata"
 )
@@ -146,24 +148,46 @@ func OpenConn(ctx context.Context, conn *zk.Conn, cluster string, rights ...zk.A
 	return logmeta.Open(ctx, z)
 }
 
-// create creates the log of the cluster, unless it exists. It asks for nothing that exists, because the server checks the rights
+// create begins the log of the cluster, unless it has records. It asks for nothing that exists, because the server checks the rights
 // on the parent first.
 func (z *znodes) create() error {
-	exists, stat, err := z.conn.Exists(z.path)
-	if err != nil || (exists && stat.Cversion > 0) {
+	for range maxBegins {
+		exists, stat, err := z.conn.Exists(z.path)
+		if err != nil {
+			return err
+		}
+		if !exists {
+			return z.withParents(z.path, func() error { return z.begin(&zk.CreateRequest{Path: z.path, Acl: z.rights}) })
+		}
+		// Trim always leaves a record. Cversion says nothing, because it overflows after 2^30 records.
+		if stat.NumChildren > 0 {
+			return nil
+		}
+		err = z.beginIn(stat)
+		hasChanged := errors.Is(err, zk.ErrBadVersion) || errors.Is(err, zk.ErrNodeExists) || errors.Is(err, zk.ErrNoNode)
+		if !hasChanged {
+			return err
+		}
+	}
+	return errors.New("another program keeps changing the znode: stop that program")
+}
+
+// beginIn begins the log in a znode that had no records, for example because an administrator has created it. The znode's version lets
+// only one node do that. After zk.ErrBadVersion, the caller must look at the znode again.
+func (z *znodes) beginIn(seen *zk.Stat) error {
+	if seen.Version != anyVersion {
+		return z.begin(&zk.SetDataRequest{Path: z.path, Version: seen.Version})
+	}
+	// The version has wrapped to the one that is no condition. A write advances it.
+	if _, err := z.conn.Set(z.path, nil, anyVersion); err != nil {
 		return err
 	}
-	var first any = &zk.CreateRequest{Path: z.path, Acl: z.rights}
-	if exists { // An administrator has created it. Its version lets only one node begin the log.
-		first = &zk.SetDataRequest{Path: z.path, Version: stat.Version}
-	}
-	err = z.withParents(z.path, func() error {
-		_, err := z.conn.Multi(first, &zk.CreateRequest{Path: z.record(0), Acl: z.rights})
-		return err
-	})
-	if errors.Is(err, zk.ErrBadVersion) {
-		return nil
-	}
+	return zk.ErrBadVersion
+}
+
+// begin creates the first record, together with a request that fails if another node was faster.
+func (z *znodes) begin(claim any) error {
+	_, err := z.conn.Multi(claim, &zk.CreateRequest{Path: z.record(0), Acl: z.rights})
 	return err
 }
 

@@ -20,11 +20,17 @@ func connect(servers []string) (*zk.Conn, error) {
 // openLog returns a log with the name of the test.
 func openLog(t testing.TB, s *testserver.Server) *znodes {
 	t.Helper()
+	return openCluster(t, s, t.Name())
+}
+
+// openCluster returns the log of a cluster.
+func openCluster(t testing.TB, s *testserver.Server, cluster string) *znodes {
+	t.Helper()
 	conn, err := connect([]string{s.Address()})
 	if err != nil {
 		t.Fatal(err)
 	}
-	z := newZnodes(conn, t.Name(), zk.WorldACL(zk.PermAll))
+	z := newZnodes(conn, cluster, zk.WorldACL(zk.PermAll))
 	t.Cleanup(func() {
 		if err := z.Close(); err != nil {
 			t.Error(err)

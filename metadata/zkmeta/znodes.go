@@ -28,6 +28,8 @@ const (
 	// minReads and maxReads limit the number of records that are read at once. With two, a read finds out that there is
 	// only one new record. maxDeletes is the number of records that are deleted at once.
 	minReads, maxReads, maxDeletes = 2, 32, 500
+	// anyVersion matches each version of a znode.
+	anyVersion = -1
 )
 
 // znodes is a logmeta.Log that has a znode for each record. The name of a znode is its position. A new log has an empty
@@ -77,7 +79,7 @@ func ask[T any](ctx context.Context, z *znodes, f func() (T, error)) (T, error) 
 func (z *znodes) Append(ctx context.Context, position int64, record []byte) (bool, error) {
 	return ask(ctx, z, func() (bool, error) {
 		_, err := z.conn.Multi(
-			&zk.CheckVersionRequest{Path: z.record(position - 1), Version: -1},
+			&zk.CheckVersionRequest{Path: z.record(position - 1), Version: anyVersion},
 			&zk.CreateRequest{Path: z.record(position), Data: record, Acl: z.rights})
 		if errors.Is(err, zk.ErrNoNode) || errors.Is(err, zk.ErrNodeExists) {
 			return false, nil
@@ -215,7 +217,7 @@ func (z *znodes) Trim(ctx context.Context, below int64) error {
 			var deletes []any
 			for _, position := range all[:min(len(all), maxDeletes)] {
 				if position < below {
-					deletes = append(deletes, &zk.DeleteRequest{Path: z.record(position), Version: -1})
+					deletes = append(deletes, &zk.DeleteRequest{Path: z.record(position), Version: anyVersion})
 				}
 			}
 			if len(deletes) == 0 {
