@@ -2,7 +2,6 @@ package pgserver
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"os"
 	"time"
@@ -71,16 +70,8 @@ func (s *Server) AwaitSynchronous() error {
 // Promote makes a running standby the primary. Kill the old primary first. Commits then wait for a new standby, which
 // [Server.Follow] or [Server.Standby] starts.
 func (s *Server) Promote() error {
-	return s.connected(func(ctx context.Context, c *pgx.Conn) error {
-		var isPromoted bool
-		if err := c.QueryRow(ctx, "select pg_promote()").Scan(&isPromoted); err != nil {
-			return err
-		}
-		if !isPromoted {
-			return errors.New("the standby was not promoted in time")
-		}
-		return nil
-	})
+	// The standby would cancel a call of pg_promote whose snapshot conflicts with the WAL that it has yet to replay.
+	return s.run("pg_ctl", "promote", "-D", s.data(), "--wait")
 }
 
 // CancelWaits cancels each commit that waits for the standby, and returns their number. Such a commit becomes visible, although the
