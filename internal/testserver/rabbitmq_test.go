@@ -7,6 +7,7 @@ import (
 	"net"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -30,7 +31,11 @@ func TestRabbitMQ(t *testing.T) {
 	}
 	defer s.Stop()
 	// The server runs this command every minute to start epmd.
-	erl := exec.Command("erl", "-sname", "starter", "-noinput", "-s", "erlang", "halt")
+	installed, err := findRabbitMQ()
+	if err != nil {
+		t.Fatal(err)
+	}
+	erl := exec.Command(filepath.Join(installed.erlang, "erl"), "-sname", "starter", "-noinput", "-s", "erlang", "halt")
 	erl.Env = s.process.Env
 	if out, err := erl.CombinedOutput(); err != nil {
 		t.Errorf("%v: %s", err, out)

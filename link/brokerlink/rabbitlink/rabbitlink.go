@@ -3,22 +3,35 @@
 //
 //	node, err := cajun.Start(ctx, store, cajun.WithTransport(rabbitlink.New("amqps://rabbit.example.com")))
 //
-// Each node has one connection, and an exclusive queue with the name of its inbox. RabbitMQ deletes the queue when the
-// process of the node ends. If the network fails, it does so after about 10 s. Only then can the node connect again.
+// Each node has one connection, and a classic queue with the name of its inbox, of which it is the exclusive consumer. RabbitMQ
+// deletes the queue when the process of the node ends. If the network fails, it does so after about 10 s. Only then can the node
+// connect again. A node whose name is in use waits for up to 2 minutes, and then fails to start.
 //
 // The user of the node needs the permissions to configure and to read the queues, and to write to the exchange
 // amq.default. If RabbitMQ is short of memory or disk space, it accepts no messages, and all streams of the nodes end.
+//
+// # Failure of a server
+//
+// A queue is on one server. If that server crashes, the streams of its nodes end. The nodes connect to another server, and replace
+// their queues there within seconds. This needs a majority of the servers.
+//
+// If a server hangs, or its machine vanishes without closing the connections, that takes 15 s or more. Its nodes cannot be called
+// meanwhile, so their actors can move to other nodes. When the server continues, their streams can end once more. A node stays with
+// a server that it can reach, even if that server is cut off from the others.
+//
+// If a node ends while its server is down, its queue stays until that server starts again or is removed from the cluster. While a
+// server is starting or cut off, RabbitMQ lets a second node take the name of a node there. Only one of them keeps it.
 package rabbitlink
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"math/rand/v2"
 	"net"
 	"net/url"
+	"strconv"
 	"strings"
-	"sync"
-	"sync/atomic"
 	"time"
 
 	amqp "github.com/rabbitmq/amqp091-go"
@@ -31,61 +44,125 @@ const (
 	// heartbeat is the interval of the protocol's heartbeats. The connection is lost if the server is silent for three
 	// intervals.
 	heartbeat = 5 * time.Second
-	// dialTimeout limits the time to connect, and again the time for the handshake.
+	// dialTimeout limits the time to look up the servers, the time to connect to one, and the time for its handshake.
 	dialTimeout = 5 * time.Second
 	// writeTimeout limits each write, because RabbitMQ stops reading while it is short of memory or disk space.
 	writeTimeout = 5 * time.Second
-	// retryInterval is the time between attempts to create a queue that still belongs to a dead connection.
-	retryInterval = 100 * time.Millisecond
+	// connectTimeout limits Connect. It is longer than the time in which the servers usually give up one that hangs.
+	connectTimeout = 2 * time.Minute
 )
 
 var errInvalid = errors.New("the URL is invalid: encode special characters of the password, for example / as %2F")
 
 // New returns a link over RabbitMQ. An example of the URL is "amqps://user:password@host/vhost". For a cluster of servers,
-// the host is a load balancer, or a name with the addresses of all servers. Each attempt to connect looks it up again.
-func New(url string) link.Transport { return brokerlink.New(broker{url}) }
+// the host is a load balancer, or a name with the addresses of all servers. Each attempt to connect looks it up again, and tries
+// the addresses in random order.
+func New(url string) link.Transport { return brokerlink.New(newBroker(url)) }
 
-type broker struct{ url string }
+type broker struct {
+	url string
+	// lookUp returns host:port of each server, in the order in which to try them.
+	lookUp func(context.Context, amqp.URI) ([]string, error)
+}
 
-// Connect creates an exclusive queue, which RabbitMQ deletes when the connection ends.
+func newBroker(url string) broker { return broker{url, lookUp} }
+
+// lookUp returns the addresses of a host in random order. A net.Dialer would always choose the first server that accepts
+// connections, even if it hangs.
+func lookUp(ctx context.Context, uri amqp.URI) ([]string, error) {
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	defer cancel()
+	hosts, err := net.DefaultResolver.LookupHost(ctx, uri.Host)
+	if err != nil {
+		return nil, err
+	}
+	var addresses []string
+	for _, i := range rand.Perm(len(hosts)) {
+		addresses = append(addresses, net.JoinHostPort(hosts[i], strconv.Itoa(uri.Port)))
+	}
+	return addresses, nil
+}
+
+// Connect implements brokerlink.Broker. It uses the first server on which the node gets its queue.
 func (b broker) Connect(ctx context.Context, inbox string, in brokerlink.Handler) (brokerlink.Conn, error) {
-	// The error of a connection contains the host, which may belong to a password that is not encoded.
-	if u, err := url.Parse(b.url); err == nil && u.User == nil && strings.Contains(b.url, "@") {
-		return nil, failure(ctx, inbox, errInvalid)
-	}
-	stop := func() bool { return true }
-	defer func() { stop() }()
-	connection, err := amqp.DialConfig(b.url, amqp.Config{
-		Heartbeat: heartbeat,
-		Dial: func(network, address string) (net.Conn, error) {
-			c, err := (&net.Dialer{Timeout: dialTimeout}).DialContext(ctx, network, address)
-			if err != nil {
-				return nil, err
-			}
-			stop = context.AfterFunc(ctx, func() { _ = c.Close() })
-			return socket{c}, c.SetDeadline(time.Now().Add(dialTimeout)) // The client removes the deadline later.
-		},
-	})
-	if errors.As(err, new(*url.Error)) { // it contains the password
-		err = errInvalid
-	}
+	ctx, cancel := context.WithTimeout(ctx, connectTimeout)
+	defer cancel()
+	uri, err := b.parse()
 	if err != nil {
 		return nil, failure(ctx, inbox, err)
 	}
-	c := &conn{connection: connection, ended: make(chan struct{})}
-	messages, err := c.open(ctx, inbox)
-	if !stop() || err != nil {
-		_ = connection.CloseDeadline(time.Now().Add(writeTimeout))
+	addresses, err := b.lookUp(ctx, uri)
+	if err != nil {
 		return nil, failure(ctx, inbox, err)
 	}
-	go c.receive(messages, in)
+
+	var failures []error
+	for _, address := range addresses {
+		c, err := b.connect(ctx, address, queue{name: inbox})
+		if errors.Is(err, errNotDurable) {
+			c, err = b.connect(ctx, address, queue{name: inbox, isDurable: true})
+		}
+		if err == nil {
+			c.start(in)
+			return c, nil
+		}
+		failures = append(failures, err)
+		if ctx.Err() != nil {
+			break
+		}
+	}
+	return nil, failure(ctx, inbox, errors.Join(failures...))
+}
+
+// parse returns the parts of the URL. Its errors do not contain the password.
+func (b broker) parse() (amqp.URI, error) {
+	u, err := url.Parse(b.url)
+	if err != nil {
+		return amqp.URI{}, errInvalid
+	}
+	// The error of a connection contains the host, which may belong to a password that is not encoded.
+	if u.User == nil && strings.Contains(b.url, "@") {
+		return amqp.URI{}, errInvalid
+	}
+	return amqp.ParseURI(b.url)
+}
+
+// connect connects to one server, and creates the queue there.
+func (b broker) connect(ctx context.Context, address string, q queue) (*conn, error) {
+	dialer := net.Dialer{Timeout: dialTimeout}
+	tcp, err := dialer.DialContext(ctx, "tcp", address)
+	if err != nil {
+		return nil, err
+	}
+	// The calls of the client take no context.
+	stop := context.AfterFunc(ctx, func() { _ = tcp.Close() })
+	defer stop()
+
+	connection, err := amqp.DialConfig(b.url, amqp.Config{
+		Heartbeat: heartbeat,
+		Dial: func(string, string) (net.Conn, error) {
+			return socket{tcp}, tcp.SetDeadline(time.Now().Add(dialTimeout)) // The client removes the deadline later.
+		},
+	})
+	if err != nil {
+		_ = tcp.Close()
+		return nil, err
+	}
+
+	c, err := q.open(ctx, connection)
+	isCancelled := !stop()
+	if err == nil && isCancelled {
+		err = ctx.Err()
+	}
+	if err != nil {
+		_ = connection.CloseDeadline(time.Now().Add(writeTimeout))
+		return nil, err
+	}
 	return c, nil
 }
 
 func failure(ctx context.Context, inbox string, err error) error {
-	if err == nil {
-		err = ctx.Err()
-	} else if ctx.Err() != nil {
+	if ctx.Err() != nil && !errors.Is(err, ctx.Err()) {
 		err = fmt.Errorf("%w: %w", ctx.Err(), err)
 	}
 	return fmt.Errorf("rabbitlink: connecting to RabbitMQ with the queue %q: %w", inbox, err)
@@ -99,87 +176,4 @@ func (s socket) Write(p []byte) (int, error) {
 		return 0, err
 	}
 	return s.Conn.Write(p)
-}
-
-type conn struct {
-	connection *amqp.Connection
-	channel    *amqp.Channel
-	// publishing is held to publish, because a Channel is not safe for concurrent use.
-	publishing sync.Mutex
-	returned   <-chan amqp.Return
-	failed     <-chan *amqp.Error
-	closing    atomic.Bool
-	ended      chan struct{}
-}
-
-// open creates the queue, and starts to consume it.
-func (c *conn) open(ctx context.Context, inbox string) (<-chan amqp.Delivery, error) {
-	for {
-		channel, err := c.connection.Channel()
-		if err != nil {
-			return nil, err
-		}
-		_, err = channel.QueueDeclare(inbox, false, true, true, false, nil)
-		if err == nil {
-			c.channel = channel
-			c.returned = channel.NotifyReturn(make(chan amqp.Return))
-			c.failed = channel.NotifyClose(make(chan *amqp.Error, 1))
-			return channel.Consume(inbox, "", true, false, false, false, nil)
-		}
-		if locked := (*amqp.Error)(nil); !errors.As(err, &locked) || locked.Code != amqp.ResourceLocked {
-			return nil, err
-		}
-		select {
-		case <-time.After(retryInterval):
-		case <-ctx.Done():
-			return nil, err
-		}
-	}
-}
-
-// receive calls the handler until the channel ends or the queue is deleted.
-func (c *conn) receive(messages <-chan amqp.Delivery, in brokerlink.Handler) {
-	defer close(c.ended)
-	for open := true; open; {
-		var m amqp.Delivery
-		var r amqp.Return
-		select {
-		case m, open = <-messages:
-			if open {
-				in.Receive(m.Body)
-			}
-		case r, open = <-c.returned:
-			if open {
-				in.NoInbox(r.RoutingKey)
-			}
-		}
-	}
-	if c.closing.Load() {
-		return
-	}
-	err := errors.New("the queue was deleted")
-	select {
-	case failed := <-c.failed:
-		err = failed
-	default:
-	}
-	in.Lost(fmt.Errorf("rabbitlink: the connection was lost: %w", err))
-	for range c.returned { // The connection waits for this until it is closed.
-	}
-}
-
-func (c *conn) Publish(ctx context.Context, inbox string, message []byte) error {
-	c.publishing.Lock()
-	defer c.publishing.Unlock()
-	return c.channel.PublishWithContext(ctx, "", inbox, true, false, amqp.Publishing{Body: message})
-}
-
-func (c *conn) Close() error {
-	c.closing.Store(true)
-	err := c.connection.CloseDeadline(time.Now().Add(writeTimeout))
-	<-c.ended
-	if errors.Is(err, amqp.ErrClosed) {
-		return nil
-	}
-	return err
 }

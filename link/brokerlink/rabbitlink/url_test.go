@@ -11,7 +11,7 @@ func TestInvalidURL(t *testing.T) {
 		"amqp://cajun:geheim%zz@db", "amqp://cajun:geheim/x@db", "amqp://cajun:geheim@db:port", "amqp://127.0.0.1:1/geheim@db",
 		"amqp://127.0.0.1:1#geheim@db",
 	} {
-		_, err := (broker{url: url}).Connect(t.Context(), "inbox", nil)
+		_, err := newBroker(url).Connect(t.Context(), "inbox", nil)
 		if err == nil || strings.Contains(err.Error(), "geheim") || strings.Contains(err.Error(), ":1") {
 			t.Errorf("%s: %v", url, err)
 		}
