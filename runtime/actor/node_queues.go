@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"go.opentelemetry.io/otel/attribute"
-	semconv "go.opentelemetry.io/otel/semconv/v1.43.0"
+	semconv "go.opentelemetry.io/otel/semconv/v1.45.0"
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
