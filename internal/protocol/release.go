@@ -8,7 +8,7 @@ import (
 )
 
 // Release is the version of this Cajun. .ci/release reads this line.
-const Release = "0.7.0"
+const Release = "0.8.0"
 
 // String returns the version of Cajun that has introduced a protocol, such as v0.6.0.
 func (v Version) String() string {

@@ -5,7 +5,7 @@ go 1.27.0
 replace github.com/cajun-go/cajun => ../../../
 
 require (
-	github.com/cajun-go/cajun v0.0.0-20270105165144-23ee64e69cd9
+	github.com/cajun-go/cajun v0.0.0-20270109131613-91858aaa41d7
 	github.com/twmb/franz-go v1.22.6
 	github.com/twmb/franz-go/pkg/kadm v1.20.1
 	github.com/twmb/franz-go/pkg/kfake v0.0.0-20260918054303-01f206a7e32c

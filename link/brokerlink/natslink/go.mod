@@ -5,7 +5,7 @@ go 1.27.0
 replace github.com/cajun-go/cajun => ../../../
 
 require (
-	github.com/cajun-go/cajun v0.0.0-20270105165144-23ee64e69cd9
+	github.com/cajun-go/cajun v0.0.0-20270109131613-91858aaa41d7
 	github.com/nats-io/nats-server/v2 v2.15.4
 	github.com/nats-io/nats.go v1.56.0
 )

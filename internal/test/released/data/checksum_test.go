@@ -17,6 +17,7 @@ var checksums = map[string]string{
 	"v0.4.0": "267acc470f28bf737a04d1fa61c306670d524805e9fa61b1541a13f174120071",
 	"v0.5.0": "ed53035f33867fcbc0ff4f1ba5fd5e8afb0e98e79e17c58d5707cdc3c72b3db4",
 	"v0.6.0": "cb4d550e764d24e037f22507b0052e9267c36b84441166ee8f4e17f4fb5890a7",
+	"v0.7.0": "416f7717face23abcf6eddabed85812b64b8c4a40ccde678c6bb600d89e89567",
 }
 
 // TestDataIsUnchanged refuses each edit, removal and addition of files that a release has written.

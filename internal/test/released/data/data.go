@@ -24,6 +24,9 @@
 // workshop_scenes.go lists them. The files that end with ".attempts" have the steps that the release has run, with their idempotency
 // keys. workshop-export.jsonl is an export of the actors in workshop-etcd.txt.
 //
+// Since v0.7.0, the files with the prefix "laundry-" have the packed jobs of a node that was killed, results of workflows with the option
+// once, a long log, many timers and a kept error. laundry-export.jsonl is an export from before the jobs have begun.
+//
 // The folder of v0.1.0 also has unfinished.txt, the keys after a node was killed inside a handler.
 package data
 
@@ -49,6 +52,8 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
+	laundryv1 "github.com/cajun-go/cajun/internal/test/released/laundry/testdata/gen/laundry/v1"
+	"github.com/cajun-go/cajun/internal/test/released/laundry/testdata/gen/laundry/v1/laundryv1cajun"
 	travelv1 "github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
 	workshopv1 "github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1"
@@ -196,6 +201,9 @@ func describeActor(b *strings.Builder, kind string, a wholeActor, stored state.S
 	case workshopv1cajun.BenchKind:
 		s = new(workshopv1.BenchState)
 		defer describeBench(b, a)
+	case laundryv1cajun.LaundryKind:
+		s = new(laundryv1.LaundryState)
+		defer describeLaundry(b, a)
 	}
 	fmt.Fprintf(b, "  state: %s\n", text(a.State(), s))
 	record := new(statev1.ActorRecord)

@@ -24,6 +24,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
+	"github.com/cajun-go/cajun/internal/test/released/laundry/testdata/gen/laundry/v1/laundryv1cajun"
 	"github.com/cajun-go/cajun/internal/test/released/travel/testdata/gen/travel/v1/travelv1cajun"
 	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
 	keepv1 "github.com/cajun-go/cajun/internal/test/searches/crashtest/gen/keep/v1"
@@ -53,6 +54,7 @@ func soonAfter(t *testing.T, r released.Release) time.Time {
 		"v0.4.0": time.Date(2026, 12, 29, 3, 5, 0, 0, time.UTC),
 		"v0.5.0": time.Date(2027, 1, 4, 15, 15, 0, 0, time.UTC),
 		"v0.6.0": time.Date(2027, 1, 5, 20, 45, 0, 0, time.UTC),
+		"v0.7.0": time.Date(2027, 1, 9, 18, 40, 0, 0, time.UTC),
 	}[r.Version]
 	if !found {
 		t.Fatalf("add the time of %s to this function: it is after the timer soon in its etcd.want", r.Version)
@@ -154,7 +156,8 @@ func upgrade(t *testing.T, store interface {
 		state.Agendas(t.Context(), store, keepv1cajun.ClerkKind, state.Actor{}, count),
 		state.Agendas(t.Context(), store, forumv1cajun.MailerKind, state.Actor{}, count),
 		state.Agendas(t.Context(), store, travelv1cajun.TripKind, state.Actor{}, count),
-		state.Agendas(t.Context(), store, workshopv1cajun.BenchKind, state.Actor{}, count))
+		state.Agendas(t.Context(), store, workshopv1cajun.BenchKind, state.Actor{}, count),
+		state.Agendas(t.Context(), store, laundryv1cajun.LaundryKind, state.Actor{}, count))
 	if err != nil || found == 0 {
 		t.Errorf("%d agendas, %v", found, err)
 	}

@@ -118,7 +118,7 @@ func (t trips) book(key string) error {
 
 func (t trips) fillSagas() error {
 	return errors.Join(t.book(booked), t.book(cancelled),
-		cajun.Cancel(t.ctx, t.pid(cancelled).Book), t.awaitProcesses(cancelled, "CANCELLING 5"))
+		cajun.Cancel(t.ctx, t.pid(cancelled).Book), t.awaitProcesses(cancelled, "CANCELLING 6"))
 }
 
 // plan makes the call with planKey, and waits for its reply.

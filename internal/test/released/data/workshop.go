@@ -1,6 +1,7 @@
 package data
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +11,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/released/workshop"
@@ -38,6 +40,21 @@ func FillWorkshop(ctx context.Context, node *cajun.Node, w workshop.Workshop) er
 	return eachBench(ctx, node, w, func(s scene) action { return reach(s.left) })
 }
 
+// ExportWorkshop returns an export of the benches. It waits for the write-behind turns, which an export has only after their commit.
+func ExportWorkshop(ctx context.Context, node *cajun.Node) ([]byte, error) {
+	var export bytes.Buffer
+	err := await(ctx, func() error {
+		export.Reset()
+		err := bulk.Export(ctx, node, bulk.Kind(workshopv1cajun.BenchKind), &export, bulk.ExportOptions{Hidden: true})
+		hasLastTurn := bytes.Contains(export.Bytes(), []byte(`{"count":"3"}`))
+		if err == nil && !hasLastTurn {
+			return errors.New("the export lacks the write-behind turns")
+		}
+		return err
+	})
+	return export.Bytes(), err
+}
+
 // bench calls the actor of a scene.
 type bench struct {
 	ctx     context.Context
@@ -55,7 +72,7 @@ func eachBench(ctx context.Context, node *cajun.Node, w workshop.Workshop, actio
 		if act == nil {
 			continue
 		}
-		for _, key := range s.keys() {
+		for _, key := range s.keys(w) {
 			if err := act(bench{ctx, node, w, key}); err != nil {
 				return fmt.Errorf("%s: %w", key, err)
 			}
@@ -64,9 +81,12 @@ func eachBench(ctx context.Context, node *cajun.Node, w workshop.Workshop, actio
 	return nil
 }
 
-func (s scene) keys() []string {
+func (s scene) keys(w workshop.Workshop) []string {
 	if s.isPlain {
 		return []string{workshop.Plain + s.name}
+	}
+	if s.needsIsNew && !w.HasUnloggedData {
+		return []string{workshop.Strict + s.name}
 	}
 	return []string{workshop.Plain + s.name, workshop.Strict + s.name}
 }

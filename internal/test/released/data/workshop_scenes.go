@@ -5,6 +5,8 @@ type scene struct {
 	name string
 	// isPlain is set if the scene exists only without a version.
 	isPlain bool
+	// needsIsNew is set if the workflow without a version relies on p.IsNew to tell that it is old. So only v0.6.0 has stored that one.
+	needsIsNew bool
 	// prepare runs with the old code of the workshop, and start after the deployment. A later version runs resume, before it sends the
 	// signals. Each of them may be nil.
 	prepare, start, resume action
@@ -108,9 +110,9 @@ func scenes() []scene {
 		// Around a deployment. Without a version, the first two have stored the answers of IsNew, and the others have not asked yet.
 		{name: "new", start: inOrder(signal("start"), run("changed")),
 			left: progress{"cut, drill, fee, sand", "", "WAITING"}, rest: progress{"paint, ship", "", "ENDED"}},
-		{name: "old", prepare: passChange, start: signal("half"),
+		{name: "old", needsIsNew: true, prepare: passChange, start: signal("half"),
 			left: progress{"cut, drill, fax, paint, sand", "", "WAITING"}, rest: progress{"ship", "", "ENDED"}},
-		{name: "old unasked", prepare: passChange,
+		{name: "old unasked", needsIsNew: true, prepare: passChange,
 			left: progress{"cut, drill, fax, sand", "", "WAITING"}, rest: progress{"paint, ship", "", "ENDED"}},
 		{name: "old early", isPlain: true, prepare: inOrder(run("changed"), reach(progress{"cut", "", "WAITING"})),
 			left: progress{"cut", "", "WAITING"}, rest: progress{"drill, fee, paint, sand, ship", "", "ENDED"}},

@@ -22,15 +22,16 @@ import (
 // firstWorkshop is the first release that has stored a workshop.
 const firstWorkshop = "v0.6.0"
 
-func repairedWorkshop() workshop.Workshop {
-	return workshop.Workshop{Name: laterProgram, Ledger: new(workshop.Ledger)}
+// repairedWorkshop returns the program that finishes the workflows of a release.
+func repairedWorkshop(version string) workshop.Workshop {
+	return workshop.Workshop{Name: laterProgram, Ledger: new(workshop.Ledger), HasUnloggedData: version == firstWorkshop}
 }
 
 // TestWorkshopInEtcd finishes the workflows of a release, soon after they were written.
 func TestWorkshopInEtcd(t *testing.T) {
 	released.Each(t, firstWorkshop, func(t *testing.T, r released.Release) {
 		cfg, client := etcd(t, r.Version+"/workshop-etcd.txt")
-		w := repairedWorkshop()
+		w := repairedWorkshop(r.Version)
 		finishWorkshop(t, startAt(t, cfg, client, soonAfter(t, r), w.Host()), w, r.Version+"/workshop-etcd.attempts")
 	})
 }
@@ -39,7 +40,7 @@ func TestWorkshopInEtcd(t *testing.T) {
 func TestWorkshopInPostgres(t *testing.T) {
 	released.Each(t, firstWorkshop, func(t *testing.T, r released.Release) {
 		server := postgres(t, r.Version+"/workshop-postgres.sql")
-		w := repairedWorkshop()
+		w := repairedWorkshop(r.Version)
 		node := startOnPostgres(t, server, r.Version+"/workshop-postgres.metadata", soonAfter(t, r), w.Host())
 		finishWorkshop(t, node, w, r.Version+"/workshop-postgres.attempts")
 	})
@@ -49,27 +50,33 @@ func TestWorkshopInPostgres(t *testing.T) {
 func TestWorkshopFromExport(t *testing.T) {
 	released.Each(t, firstWorkshop, func(t *testing.T, r released.Release) {
 		cfg, client := etcd(t, "")
-		w := repairedWorkshop()
+		w := repairedWorkshop(r.Version)
 		node := startAt(t, cfg, client, soonAfter(t, r), w.Host())
 
-		file := bytes.NewReader(read(t, r.Version+"/workshop-export.jsonl"))
-		checked, err := bulk.Check(t.Context(), node, file, bulk.Options{Hidden: true, Folder: t.TempDir()})
-		if err != nil {
-			t.Fatal(err)
-		}
-		defer checked.Close()
-		if _, err := checked.Apply(t.Context()); err != nil {
-			t.Fatal(err)
-		}
+		importHeld(t, node, r.Version+"/workshop-export.jsonl")
 		if early := w.Ledger.Attempts(); len(early) > 0 {
 			t.Errorf("these steps have run before the release: %v", early)
 		}
-		if _, err := bulk.Release(t.Context(), node, bulk.Kind(workshopv1cajun.BenchKind)); err != nil {
-			t.Fatal(err)
-		}
+		releaseHeld(t, node, workshopv1cajun.BenchKind)
 
 		finishWorkshop(t, node, w, r.Version+"/workshop-etcd.attempts")
 	})
+}
+
+// importHeld imports a file. Its actors are held afterwards.
+func importHeld(t *testing.T, node *cajun.Node, path string) {
+	t.Helper()
+	checked, err := bulk.Check(t.Context(), node, bytes.NewReader(read(t, path)), bulk.Options{Hidden: true, Folder: t.TempDir()})
+	must(t, err)
+	defer checked.Close()
+	_, err = checked.Apply(t.Context())
+	must(t, err)
+}
+
+func releaseHeld(t *testing.T, node *cajun.Node, kind string) {
+	t.Helper()
+	_, err := bulk.Release(t.Context(), node, bulk.Kind(kind))
+	must(t, err)
 }
 
 // TestWorkshopStopsUntilAdapted first deploys code that has skipped an upgrade step. The check before the deployment names the workflows
@@ -78,7 +85,7 @@ func TestWorkshopStopsUntilAdapted(t *testing.T) {
 	const version = "v0.6.0" // later releases refuse such code
 	cfg, client := etcd(t, version+"/workshop-etcd.txt")
 	at := soonAfter(t, released.Release{Version: version})
-	w := repairedWorkshop()
+	w := repairedWorkshop(version)
 	unadapted := w
 	unadapted.IsUnadapted = true
 	stops := map[string]string{workshop.Plain + "goroutines": "in a goroutine", workshop.Plain + "deferred": `"flaky cleanup"`}

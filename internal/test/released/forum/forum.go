@@ -1,5 +1,5 @@
 // Package forum is an application with rows, homes, history, queues, SendAll and methods for watches. It writes the stored data of
-// releases, and runs in clusters with nodes of two versions. So it uses only what the newest release has.
+// releases, and runs in clusters with nodes of two versions. So it uses only what the older one has.
 package forum
 
 import (

@@ -78,7 +78,7 @@ func compile(t *testing.T, version, pkg string) (binary string) {
 	if version != present {
 		source = released.Find(t, version).Checkout(t)
 	}
-	once, _ := builds.once.LoadOrStore(binary, sync.OnceValue(func() error { return build(checkout, source, pkg, binary) }))
+	once, _ := builds.once.LoadOrStore(binary, sync.OnceValue(func() error { return build(checkout, source, version, pkg, binary) }))
 	if err := once.(func() error)(); err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +86,7 @@ func compile(t *testing.T, version, pkg string) (binary string) {
 }
 
 // build compiles a package in the folder source. An overlay adds the sources of the checkout, so the folder stays as it is.
-func build(checkout, source, pkg, binary string) error {
+func build(checkout, source, version, pkg, binary string) error {
 	files := make(map[string]string)
 	for _, folder := range sources {
 		stale, _ := filepath.Glob(filepath.Join(source, folder, "*.go")) // the pattern is valid
@@ -112,12 +112,9 @@ func build(checkout, source, pkg, binary string) error {
 	if err := os.WriteFile(binary+".json", overlay, 0o600); err != nil {
 		return err
 	}
-	tags := ""
-	if source != checkout {
-		tags = "released" // for programs that use what the release lacks
-	}
+	tag := strings.ReplaceAll(version, ".", "") // such as v060, for programs that use what a release lacks
 	// Without symbols for debuggers, the link takes less time.
-	cmd := exec.Command("go", "build", "-tags="+tags, "-overlay", binary+".json", "-ldflags=-s -w", "-o", binary, "./"+pkg)
+	cmd := exec.Command("go", "build", "-tags="+tag, "-overlay", binary+".json", "-ldflags=-s -w", "-o", binary, "./"+pkg)
 	cmd.Dir, cmd.Env = source, append(os.Environ(), usermodule.Flags("-buildvcs=false"), "GOWORK=off")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s does not compile in %s: %w\n%s", pkg, source, err, out)

@@ -17,16 +17,15 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/released"
 	walletv1 "github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/wallet/v1"
 	"github.com/cajun-go/cajun/internal/test/released/update/testdata/gen/wallet/v1/walletv1cajun"
 )
 
-// TestStateGetsNewDefaults replaces a host of the newest release by one of this version, and goes back. Both have the same proto file,
+// TestStateGetsNewDefaults replaces a host of v0.6.0 by one of this version, and goes back. Both have the same proto file,
 // whose kind has (cajun.v1.actor) and a state. No deposit may get lost. A client of the release cannot follow the new guarantee, so it
 // must cause a warning.
 func TestStateGetsNewDefaults(t *testing.T) {
-	version := released.Newest(t).Version
+	const version = "v0.6.0"
 	beside(t, version, func(t *testing.T) {
 		s := newEtcd(t)
 		old := compile(t, version, plain)

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/released/update/mailer/mail"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate"
@@ -61,9 +62,9 @@ func (o *postOffice) host(binary string) *process {
 	return p
 }
 
-// runUntil runs a node of this version until it has ended itself with a signal in the middle of the jobs.
-func (o *postOffice) runUntil(signal syscall.Signal) {
-	p := o.launch(o.current, "host", "-attempts", o.attempts, "-after", fmt.Sprint(jobsPerLife), "-signal", fmt.Sprint(int(signal)))
+// runUntil runs a node until it has ended itself with a signal in the middle of the jobs.
+func (o *postOffice) runUntil(binary string, signal syscall.Signal) {
+	p := o.launch(binary, "host", "-attempts", o.attempts, "-after", fmt.Sprint(jobsPerLife), "-signal", fmt.Sprint(int(signal)))
 	resuming, stop := context.WithCancel(o.t.Context())
 	resumed := make(chan struct{})
 	go func() {
@@ -82,9 +83,9 @@ func (o *postOffice) runUntil(signal syscall.Signal) {
 }
 
 // killWithPacks crashes nodes until one has left packed processes. A node that stalls for a second has unpacked them.
-func (o *postOffice) killWithPacks() {
+func (o *postOffice) killWithPacks(binary string) {
 	for range 3 {
-		o.runUntil(syscall.SIGKILL)
+		o.runUntil(binary, syscall.SIGKILL)
 		if o.hasPacks() {
 			return
 		}
@@ -145,9 +146,21 @@ func (o *postOffice) finish(binary string) {
 func TestJobsKeepTheirKeysThroughKills(t *testing.T) {
 	t.Parallel()
 	o := newPostOffice(t)
-	o.killWithPacks()
-	o.killWithPacks()
+	o.killWithPacks(o.current)
+	o.killWithPacks(o.current)
 	o.finish(o.current)
+}
+
+// TestPackedJobsChangeHands lets the newest release and this version each go on with the packed jobs that a crash of the other has left.
+func TestPackedJobsChangeHands(t *testing.T) {
+	version := released.Newest(t).Version
+	beside(t, version, func(t *testing.T) {
+		old := compile(t, version, mailer)
+		o := newPostOffice(t)
+		o.killWithPacks(old)
+		o.killWithPacks(o.current)
+		o.finish(old)
+	})
 }
 
 // TestJobsBesideRelease checks that v0.6.0, which cannot read packed processes, loses and repeats no job.
@@ -160,7 +173,7 @@ func TestJobsBesideRelease(t *testing.T) {
 			o := newPostOffice(t)
 			bystander := o.launch(old, "bystander")
 			bystander.next()
-			o.runUntil(syscall.SIGKILL)
+			o.runUntil(o.current, syscall.SIGKILL)
 			if o.hasPacks() {
 				t.Error("a node has packed processes beside one of the release")
 			}
@@ -170,7 +183,7 @@ func TestJobsBesideRelease(t *testing.T) {
 
 		t.Run("downgrade after a crash", func(t *testing.T) {
 			o := newPostOffice(t)
-			o.killWithPacks()
+			o.killWithPacks(o.current)
 			before := len(o.lines())
 			early := o.host(old)
 			ctx, cancel := context.WithTimeout(t.Context(), patience)
@@ -185,7 +198,7 @@ func TestJobsBesideRelease(t *testing.T) {
 			t.Log(err)
 			early.terminate()
 
-			o.runUntil(syscall.SIGTERM)
+			o.runUntil(o.current, syscall.SIGTERM)
 			if o.hasPacks() {
 				t.Error("a node has handed over packed processes")
 			}

@@ -5,7 +5,32 @@ package update
 import (
 	"fmt"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/released"
 )
+
+// TestKeptErrorsChangeHands lets the newest release get the kept errors of this version: as their caller, and as the next owner of their actor.
+func TestKeptErrorsChangeHands(t *testing.T) {
+	version := released.Newest(t).Version
+	beside(t, version, func(t *testing.T) {
+		old := compile(t, version, throttle)
+		current := compile(t, present, throttle)
+		s := newEtcd(t)
+		owner := s.launch(current, "owner")
+		oldCaller := s.launch(old, "old-caller", "-client")
+		caller := s.launch(current, "caller", "-client")
+
+		wantResult(oldCaller, "alone a", "unavailable Kept 1")
+		wantResult(oldCaller, "nested b", "unavailable Kept 2")
+
+		next := s.launch(old, "next")
+		owner.terminate()
+		wantResult(caller, "alone a", "unavailable Kept 2")
+		wantResult(caller, "nested b", "unavailable Kept 2")
+		wantResult(caller, "nested c", "unavailable Kept 3")
+		next.terminate()
+	})
+}
 
 // TestKeptErrorsBesideRelease checks that nodes of v0.6.0 report neither a rollback nor a success for an error that has kept its changes:
 // as its caller, and as the next owner of its actor.
@@ -18,24 +43,26 @@ func TestKeptErrorsBesideRelease(t *testing.T) {
 		owner := s.launch(current, "owner")
 		oldCaller := s.launch(old, "old-caller", "-client")
 		caller := s.launch(current, "caller", "-client")
-		want := func(from *process, call, result string) {
-			t.Helper()
-			fmt.Fprintln(from.stdin, call)
-			if got := from.next(); got != result {
-				t.Errorf("%s, %s: got %q, want %q", from.name, call, got, result)
-			}
-		}
 
-		want(oldCaller, "alone a", "unavailable MaybeExecuted 1")
-		want(caller, "alone a", "unavailable Kept 1")
-		want(oldCaller, "nested b", "failed_precondition NotCommitted 1")
-		want(caller, "nested b", "unavailable Kept 2")
+		wantResult(oldCaller, "alone a", "unavailable MaybeExecuted 1")
+		wantResult(caller, "alone a", "unavailable Kept 1")
+		wantResult(oldCaller, "nested b", "failed_precondition NotCommitted 1")
+		wantResult(caller, "nested b", "unavailable Kept 2")
 
 		next := s.launch(old, "next")
 		owner.terminate()
-		want(oldCaller, "alone b", "unavailable MaybeExecuted 2")
-		want(caller, "alone a", "unavailable MaybeExecuted 2")
-		want(caller, "nested b", "unavailable MaybeExecuted 2")
+		wantResult(oldCaller, "alone b", "unavailable MaybeExecuted 2")
+		wantResult(caller, "alone a", "unavailable MaybeExecuted 2")
+		wantResult(caller, "nested b", "unavailable MaybeExecuted 2")
 		next.terminate()
 	})
+}
+
+// wantResult lets a client of the program throttle make a call.
+func wantResult(from *process, call, result string) {
+	from.t.Helper()
+	fmt.Fprintln(from.stdin, call)
+	if got := from.next(); got != result {
+		from.t.Errorf("%s, %s: got %q, want %q", from.name, call, got, result)
+	}
 }

@@ -2,14 +2,10 @@
 
 package update
 
-import (
-	"testing"
+import "testing"
 
-	"github.com/cajun-go/cajun/internal/test/released"
-)
-
-// outdated is the last release that cannot run beside this version. The newest release runs beside both.
-const outdated = "v0.5.0"
+// outdated is the last release that cannot run beside this version. oldest is the next one, which runs beside both.
+const outdated, oldest = "v0.5.0", "v0.6.0"
 
 // TestOutdatedRelease starts nodes of the release outdated and of this version beside one that works with both. The later one is refused.
 func TestOutdatedRelease(t *testing.T) {
@@ -18,7 +14,7 @@ func TestOutdatedRelease(t *testing.T) {
 		s := newEtcd(t)
 		old := compile(t, outdated, starter)
 		current := compile(t, present, starter)
-		s.launch(compile(t, released.Newest(t).Version, starter), "bridge")
+		s.launch(compile(t, oldest, starter), "bridge")
 		first := s.launch(old, "first", "-client")
 		s.refuse("node first runs "+outdated, current)
 		s.refuse(advice, current, "-client")

@@ -59,27 +59,19 @@ func TestRenameUnderLoad(t *testing.T) {
 		}
 		stop()
 		load.Wait()
-		awaitWork := func(keys ...string) {
-			for i := range rounds {
-				for _, key := range keys {
-					k := till.New(false)
-					awaitTrue(t, fmt.Sprint("the work of ", key, i), func() bool {
-						sum, err := k.Add.Call(t.Context(), cajun.NewPid(client, k.Kind, fmt.Sprint(key, i)), new(till.Number))
-						if err != nil || sum.GetValue() < 0 || sum.GetValue() > rounds[i].Load() {
-							t.Fatalf("%s%d has %v after %d rounds: %v", key, i, sum, rounds[i].Load(), err)
-						}
-						return sum.GetValue() == rounds[i].Load()
-					})
-				}
+
+		k := till.New(false)
+		for i := range rounds {
+			for _, key := range []string{"add", "ring", "book", "collect"} {
+				awaitTrue(t, fmt.Sprint("the work of ", key, i), func() bool {
+					sum, err := k.Add.Call(t.Context(), cajun.NewPid(client, k.Kind, fmt.Sprint(key, i)), new(till.Number))
+					if err != nil || sum.GetValue() < 0 || sum.GetValue() > rounds[i].Load() {
+						t.Fatalf("%s%d has %v after %d rounds: %v", key, i, sum, rounds[i].Load(), err)
+					}
+					return sum.GetValue() == rounds[i].Load()
+				})
 			}
 		}
-		awaitWork("add", "ring", "book")
-
-		for i, replaced := range nodes { // the release leaves the workflows of version 0 that this version has begun
-			nodes[i] = s.launch(next, fmt.Sprint("again-", i))
-			replaced.terminate()
-		}
-		awaitWork("collect")
 	})
 }
 

@@ -1,7 +1,7 @@
 //go:build slow && unix
 
-// Package update runs nodes of this version beside those of the newest release, and checks that the one before is refused. Each test
-// has a subtest with the name of the release that it needs.
+// Package update runs nodes of this version beside those of releases, and checks that an outdated one is refused. Each test has a subtest
+// with the name of the release that it needs. The gate runs only those of the newest release.
 package update
 
 import (
@@ -19,21 +19,26 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns all of them to the
 // released version, and upgrades again. Clients of both versions make calls and keep watches open all the time. No call may fail, and
 // each one must have its effect once.
 func TestRollingUpdate(t *testing.T) {
-	besideNewest(t, func(t *testing.T, released string) {
+	t.Parallel()
+	released.Each(t, oldest, func(t *testing.T, r released.Release) {
+		thorough.Only(t, "it compiles an earlier release")
+		old := compile(t, r.Version, program)
 		for name, open := range map[string]func(*testing.T) stores{"etcd": newEtcd, "postgres": newPostgres} {
 			t.Run(name, func(t *testing.T) {
 				c := &cluster{stores: open(t)}
 				if name == "postgres" {
 					c.db, c.args = pgtest.Connect(t, c.address), append(c.args, "-copies")
 				}
-				c.update(released, compile(t, present, program))
+				c.update(old, compile(t, present, program))
 			})
 		}
 	})
@@ -62,7 +67,7 @@ func (c *cluster) update(released, current string) {
 		}
 	}
 	stopWeb()
-	for i, old := range nodes { // the release leaves the workflows of version 0 that this version has begun
+	for i, old := range nodes { // v0.6.0 leaves the workflows of version 0 that this version has begun
 		nodes[i] = c.start(current, fmt.Sprint("again-", i))
 		c.stop(old)
 	}

@@ -86,30 +86,33 @@ func TestWorkflowsChangeHands(t *testing.T) {
 	beside(t, release, func(t *testing.T) {
 		old := compile(t, release, courier)
 		current := compile(t, present, courier)
-		const version = 1
-		c := newErrands(t, version)
-		change := c.hostChanger(version)
-		change(old)
-		c.begin("a-")
-		change(current)
-		c.carryOn("a-")
-		c.begin("b-")
-		change(old)
-		c.finish("a-")
-		c.carryOn("b-")
-		change(current)
-		c.finish("b-")
+		for version := range uint32(2) {
+			t.Run(fmt.Sprint("version ", version), func(t *testing.T) {
+				c := newErrands(t, version)
+				change := c.hostChanger(version)
+				change(old)
+				c.begin("a-")
+				change(current)
+				c.carryOn("a-")
+				c.begin("b-")
+				change(old)
+				c.finish("a-")
+				c.carryOn("b-")
+				change(current)
+				c.finish("b-")
 
-		want := stepsAfterFinish("a-", version)
-		maps.Copy(want, stepsAfterFinish("b-", version))
-		c.wantSteps(want)
+				want := stepsAfterFinish("a-", version)
+				maps.Copy(want, stepsAfterFinish("b-", version))
+				c.wantSteps(want)
+			})
+		}
 	})
 }
 
-// TestConvertedWorkflowsWaitForNewNode does the same with version 0. The release cannot run a process that this version has converted or
-// started. It leaves it alone, although it is due and gets its signal.
+// TestConvertedWorkflowsWaitForNewNode does the same with v0.6.0 and version 0. That release cannot run a process that this version has
+// converted or started. It leaves it alone, although it is due and gets its signal.
 func TestConvertedWorkflowsWaitForNewNode(t *testing.T) {
-	release := released.Newest(t).Version
+	const release = "v0.6.0"
 	beside(t, release, func(t *testing.T) {
 		old := compile(t, release, courier)
 		current := compile(t, present, courier)

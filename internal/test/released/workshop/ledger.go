@@ -29,7 +29,8 @@ type Ledger struct {
 	attempts []Attempt
 }
 
-func (l *Ledger) add(a Attempt) {
+// Add records an attempt.
+func (l *Ledger) Add(a Attempt) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.attempts = append(l.attempts, a)

@@ -136,20 +136,20 @@ func (j job) attempt(ctx context.Context, p *process, name, key string) error {
 	fault, _, _ := strings.Cut(name, " ")
 	switch {
 	case j.IsBroken && fault == "flaky":
-		j.Ledger.add(a)
+		j.Ledger.Add(a)
 		return errFailing
 	case j.IsBroken && fault == "refused":
-		j.Ledger.add(a)
+		j.Ledger.Add(a)
 		return cajun.Final(fmt.Errorf("%w: %w", errRefused, &net.AddrError{Err: "refusal", Addr: name}))
 	case j.IsBroken && fault == "stuck":
 		a.Outcome = Running
-		j.Ledger.add(a)
+		j.Ledger.Add(a)
 		<-ctx.Done()
 		return ctx.Err()
 	}
 
 	a.Outcome = Done
-	j.Ledger.add(a)
+	j.Ledger.Add(a)
 	return nil
 }
 

@@ -33,6 +33,8 @@ type Workshop struct {
 	IsOld bool
 	// IsUnadapted selects the code with steps in goroutines and in a deferred function, with which v0.6.0 has written its data.
 	IsUnadapted bool
+	// HasUnloggedData is set for the data of v0.6.0, whose workflows without a version have no log.
+	HasUnloggedData bool
 }
 
 // Host returns the option for a node that hosts benches.

@@ -34,10 +34,6 @@ func TestBufPage(t *testing.T) {
 	thorough.Only(t, "compiling a new program and its tools takes long")
 	f := connectProject(t)
 	page, addresses := withOwnAddresses(t, read(t, "buf.md"))
-	if strings.Contains(page, "`init` writes `proto/cajun/v1/options.proto`, an example") { // the upgrade step for the page of v0.6.0
-		page = strings.ReplaceAll(page, "\ncajun init", "\ncajun init --example")
-	}
-	page = withPresentConversions(t, page)
 	f.Set("CAJUN_ADDR", addresses.Replace("127.0.0.1:9090"))
 	f.Set("CAJUN_TOKEN", "")
 	buy := func(port, count string) string {
@@ -172,19 +168,6 @@ func startNodes(t *testing.T, f *usermodule.Folder, script string) (stop func())
 			t.Errorf("the nodes print\n%s", &output)
 		}
 	}
-}
-
-// withPresentConversions takes the upgrade step that copies toV1 and fromV1 from this checkout's page again.
-func withPresentConversions(t *testing.T, page string) string {
-	present, err := os.ReadFile(filepath.Join(usermodule.Checkout(t), "docs", "buf.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, part := range []string{"(?s)```go server.go\n.*?```", "`connect.NewError\\(connect.Code\\(s.Code\\(\\)\\)[^`]*`"} {
-		text := regexp.MustCompile(part)
-		page = text.ReplaceAllLiteralString(page, text.FindString(string(present)))
-	}
-	return page
 }
 
 // conversionTest returns a test of the conversions of errors that the page does not run.

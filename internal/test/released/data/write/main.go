@@ -19,11 +19,10 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
 	"github.com/cajun-go/cajun/internal/test/released/data"
-	"github.com/cajun-go/cajun/internal/test/released/workshop/testdata/gen/workshop/v1/workshopv1cajun"
+	"github.com/cajun-go/cajun/internal/test/released/workshop"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 	"github.com/cajun-go/cajun/state"
@@ -34,6 +33,10 @@ import (
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
+	if task := os.Getenv(crashVariable); task != "" {
+		fmt.Fprintln(os.Stderr, "the node has not come to its crash:", jamAndCrash(ctx, task))
+		os.Exit(1)
+	}
 	if len(os.Args) != 2 {
 		fmt.Fprintln(os.Stderr, "usage: go run ./internal/test/released/data/write <version>")
 		os.Exit(2)
@@ -52,6 +55,20 @@ type database struct {
 	programs func(path string) []program
 	// copies is the number of the tables of sql_copy.
 	copies int
+	// afterwards runs after the programs, and check looks at the store before it is written. Both may be nil.
+	afterwards func(ctx context.Context, in stores, path string) error
+	check      func(context.Context, state.Store) error
+}
+
+// stores are the addresses of the servers of a cluster. Without Postgres, etcd also has the state.
+type stores struct{ Etcd, Postgres string }
+
+func (s stores) option() cajun.Option {
+	etcd := clientv3.Config{Endpoints: []string{s.Etcd}}
+	if s.Postgres == "" {
+		return cajunetcd.With(etcd)
+	}
+	return cajun.Options(cajun.WithCluster("postgres"), cajunetcd.Metadata(etcd), cajunpg.State(s.Postgres, cajunpg.WithSchema(pgstate.DefaultSchema)))
 }
 
 // program is a node that runs until fill returns.
@@ -79,6 +96,9 @@ func write(ctx context.Context, folder string) error {
 		return os.WriteFile(prefix+"travel-export.jsonl", export.Bytes(), 0o644)
 	}
 
+	if err := writeLaundry(ctx, prefix+"laundry-"); err != nil {
+		return err
+	}
 	for _, d := range []database{
 		{prefix: prefix + "workshop-", programs: workshopPrograms},
 		{prefix: prefix + "travel-", programs: only(data.HostTravel(), fillTravel), copies: 2},
@@ -105,26 +125,26 @@ func workshopPrograms(path string) []program {
 			return err
 		}
 		if prefix, isEtcd := strings.CutSuffix(path, "etcd"); isEtcd {
-			if err := writeExport(ctx, node, workshopv1cajun.BenchKind, prefix+"export.jsonl"); err != nil {
+			export, err := data.ExportWorkshop(ctx, node)
+			if err != nil {
+				return err
+			}
+			if err := os.WriteFile(prefix+"export.jsonl", export, 0o644); err != nil {
 				return err
 			}
 		}
-
-		attempts, err := json.MarshalIndent(deployed.Ledger.Attempts(), "", "")
-		if err != nil {
-			return err
-		}
-		return os.WriteFile(path+".attempts", attempts, 0o644)
+		return writeAttempts(deployed.Ledger, path)
 	}
 	return []program{{old.Host(), prepare}, {deployed.Host(), fill}}
 }
 
-func writeExport(ctx context.Context, node *cajun.Node, kind, path string) error {
-	var export bytes.Buffer
-	if err := bulk.Export(ctx, node, bulk.Kind(kind), &export, bulk.ExportOptions{Hidden: true}); err != nil {
+// writeAttempts writes the attempts beside the other files of a store.
+func writeAttempts(ledger *workshop.Ledger, path string) error {
+	attempts, err := json.MarshalIndent(ledger.Attempts(), "", "")
+	if err != nil {
 		return err
 	}
-	return os.WriteFile(path, export.Bytes(), 0o644)
+	return os.WriteFile(path+".attempts", attempts, 0o644)
 }
 
 // write writes the files of the database, with new servers.
@@ -159,8 +179,8 @@ func startEtcd(ctx context.Context) (cfg clientv3.Config, stop func(), err error
 }
 
 // run starts a node with these stores, and lets it store everything.
-func (p program) run(ctx context.Context, stores ...cajun.Option) error {
-	node, err := cajun.Start(ctx, append(stores, p.hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+func (p program) run(ctx context.Context, in stores) error {
+	node, err := cajun.Start(ctx, in.option(), p.hosts, cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	if err != nil {
 		return err
 	}
@@ -168,11 +188,28 @@ func (p program) run(ctx context.Context, stores ...cajun.Option) error {
 	return p.fill(ctx, node)
 }
 
-func (d database) writeEtcd(ctx context.Context, etcd clientv3.Config) error {
-	for _, p := range d.programs(d.prefix + "etcd") {
-		if err := p.run(ctx, cajunetcd.With(etcd)); err != nil {
+// fill runs all that writes to one store. The paths of its files begin with path.
+func (d database) fill(ctx context.Context, in stores, path string) error {
+	for _, p := range d.programs(path) {
+		fillWithCopies := func(ctx context.Context, node *cajun.Node) error {
+			if err := p.fill(ctx, node); err != nil || in.Postgres == "" {
+				return err
+			}
+			return awaitCopies(ctx, in.Postgres, d.copies)
+		}
+		if err := (program{p.hosts, fillWithCopies}).run(ctx, in); err != nil {
 			return err
 		}
+	}
+	if d.afterwards == nil {
+		return nil
+	}
+	return d.afterwards(ctx, in, path)
+}
+
+func (d database) writeEtcd(ctx context.Context, etcd clientv3.Config) error {
+	if err := d.fill(ctx, stores{Etcd: etcd.Endpoints[0]}, d.prefix+"etcd"); err != nil {
+		return err
 	}
 	client, err := clientv3.New(etcd)
 	if err != nil {
@@ -187,23 +224,14 @@ func (d database) writeEtcd(ctx context.Context, etcd clientv3.Config) error {
 	if err != nil {
 		return err
 	}
-	return writeFiles(ctx, store, d.prefix+"etcd", "txt", dump)
+	return d.writeFiles(ctx, store, d.prefix+"etcd", "txt", dump)
 }
 
 // writePostgres writes the state in PostgreSQL. It removes the commands \restrict and \unrestrict, which an older psql does
 // not know.
 func (d database) writePostgres(ctx context.Context, etcd clientv3.Config, conn string) error {
-	stores := cajun.Options(cajun.WithCluster("postgres"), cajunetcd.Metadata(etcd), cajunpg.State(conn, cajunpg.WithSchema(pgstate.DefaultSchema)))
-	for _, p := range d.programs(d.prefix + "postgres") {
-		fillWithCopies := func(ctx context.Context, node *cajun.Node) error {
-			if err := p.fill(ctx, node); err != nil {
-				return err
-			}
-			return awaitCopies(ctx, conn, d.copies)
-		}
-		if err := (program{p.hosts, fillWithCopies}).run(ctx, stores); err != nil {
-			return err
-		}
+	if err := d.fill(ctx, stores{Etcd: etcd.Endpoints[0], Postgres: conn}, d.prefix+"postgres"); err != nil {
+		return err
 	}
 	if err := writeMetadata(ctx, etcd, d.prefix+"postgres.metadata"); err != nil {
 		return err
@@ -222,7 +250,7 @@ func (d database) writePostgres(ctx context.Context, etcd clientv3.Config, conn 
 		return err
 	}
 	defer store.Close()
-	return writeFiles(ctx, store, d.prefix+"postgres", "sql", dump)
+	return d.writeFiles(ctx, store, d.prefix+"postgres", "sql", dump)
 }
 
 // awaitCopies waits up to a minute until this number of tables of sql_copy is exact.
@@ -259,7 +287,12 @@ func writeMetadata(ctx context.Context, etcd clientv3.Config, path string) error
 }
 
 // writeFiles writes a dump, and the description of its store.
-func writeFiles(ctx context.Context, store state.Store, path, extension string, dump []byte) error {
+func (d database) writeFiles(ctx context.Context, store state.Store, path, extension string, dump []byte) error {
+	if d.check != nil {
+		if err := d.check(ctx, store); err != nil {
+			return err
+		}
+	}
 	want, err := data.Describe(ctx, store)
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-// Courier is a node of the tests of workflows in the parent folder. They compile it with the newest release.
+// Courier is a node of the tests of workflows in the parent folder. They also compile it with releases.
 package main
 
 import (

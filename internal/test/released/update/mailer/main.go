@@ -1,4 +1,4 @@
-// Mailer runs the jobs of a queue, and notes each attempt in a file, for the test in the parent folder. The test compiles it with v0.6.0
+// Mailer runs the jobs of a queue, and notes each attempt in a file, for the test in the parent folder. The tests compile it with releases
 // and with this version.
 package main
 

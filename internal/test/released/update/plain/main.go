@@ -1,4 +1,4 @@
-// Plain hosts a kind that declares no delivery guarantee. The test in the parent folder compiles it with the newest release.
+// Plain hosts a kind that declares no delivery guarantee. The test in the parent folder compiles it with v0.6.0.
 package main
 
 import (

@@ -1,5 +1,5 @@
 // Program is a node or a client of the rolling update in the parent folder. The test compiles it twice: with this version
-// of Cajun, and with the newest release. So it uses only what both have.
+// of Cajun, and with each release that runs beside it. So it uses only what all of them have.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Throttle makes and handles calls whose errors keep their changes, for the test in the parent folder. The test compiles it with v0.6.0
+// Throttle makes and handles calls whose errors keep their changes, for the test in the parent folder. The tests compile it with releases
 // and with this version.
 package main
 
