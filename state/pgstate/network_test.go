@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 
 	"github.com/cajun-go/cajun/internal/store/pgclient"
@@ -151,4 +152,24 @@ func TestUnreachable(t *testing.T) {
 			}
 		})
 	}
+}
+
+// TestCancelReachesLaterHost gives up a blocked commit on a server that is not the first host of its list, as after a failover.
+func TestCancelReachesLaterHost(t *testing.T) {
+	t.Parallel()
+	s := open(t, newSchema(t), func(c *pgxpool.Config) {
+		conn := c.ConnConfig
+		conn.Fallbacks = append(conn.Fallbacks, &pgconn.FallbackConfig{Host: conn.Host, Port: conn.Port, TLSConfig: conn.TLSConfig})
+		conn.Host = t.TempDir()
+	})
+	mustSeal(t, s, older)
+	ctx, cancel := context.WithCancel(deadline(t))
+	defer cancel()
+	h := holdCommit(t, s, ctx, aCommit(older, 0, "r"))
+	defer h.release()
+
+	cancel()
+	wantUnknown(t, <-h.done)
+	watch := admin(t)
+	until(t, "the server has ended the commit", func() bool { return watch.waiting(s.schema) == 0 })
 }

@@ -165,7 +165,7 @@ func (cs *Connections) watched(cfg *pgxpool.Config) *pgxpool.Config {
 		}
 		time.AfterFunc(closeTimeout, func() { abort(c) })
 	}
-	dial := cfg.ConnConfig.DialFunc
+	dial := rememberingSockets(cfg.ConnConfig.DialFunc)
 	cfg.ConnConfig.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
 		c, err := dial(ctx, network, address)
 		if tcp, ok := c.(*net.TCPConn); ok && err == nil {
