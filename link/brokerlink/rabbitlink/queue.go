@@ -66,7 +66,7 @@ func (q queue) replace(connection *amqp.Connection) (*conn, error) {
 
 	const ifUnused, ifEmpty, noWait = true, false, false
 	_, err = channel.QueueDelete(q.name, ifUnused, ifEmpty, noWait)
-	// The queue has a consumer, or it is an exclusive queue, as nodes of v0.7.0 have.
+	// The queue has a consumer, or it is exclusive to another connection.
 	if hasCode(err, amqp.PreconditionFailed) || hasCode(err, amqp.ResourceLocked) {
 		return nil, fmt.Errorf("%w: %w", errInUse, err)
 	}
