@@ -135,6 +135,15 @@ func testCommitWaitsForSeal(t *testing.T, s *Store) {
 // locks the fence before the previous one releases it.
 func TestSealAmongCommits(t *testing.T) {
 	t.Parallel()
+	t.Run("quick ones", func(t *testing.T) { testSealAmongCommits(t, nil) })
+	t.Run("longer than an attempt", func(t *testing.T) {
+		testSealAmongCommits(t, []state.Statement{{SQL: "select pg_sleep(0.5 + random() / 2)"}})
+	})
+}
+
+// testSealAmongCommits adds the statements to each commit after the first ones.
+func testSealAmongCommits(t *testing.T, statements []state.Statement) {
+	t.Parallel()
 	s := open(t, newSchema(t))
 	ctx := deadline(t)
 	mustSeal(t, s, older)
@@ -149,6 +158,9 @@ func TestSealAmongCommits(t *testing.T) {
 			for ; ends[i] == nil; c.Version++ {
 				if c.Version == 3 {
 					ready <- struct{}{}
+				}
+				if c.Version == 2 {
+					c.Statements = statements
 				}
 				ends[i] = s.Commit(ctx, []state.Commit{c})
 			}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -47,12 +48,13 @@ func (s *Store) sealGroup(ctx context.Context, group []state.Seal) []error {
 // sealBetweenCommits repeats sendSeals until it has got its locks, or ctx ends.
 //
 // Row locks are not fair in PostgreSQL: as long as new commits share a lock, they overtake a seal that waits for it. The lock of the table
-// is fair, so all commits of all nodes wait behind it. A seal asks for that one only if it was overtaken: no transaction has run during
-// the whole of its last attempt.
+// is fair, so all commits of all nodes wait behind it. A seal asks for that one only if it was overtaken: it still waits, although all
+// transactions that it has watched have ended within longestCommit.
 func (s *Store) sealBetweenCommits(ctx context.Context, group []state.Seal) (map[int]state.Fence, error) {
-	var before []string
+	var watched []string
+	var watchedSince time.Time
 	wasOvertaken := false
-	for attempt := 1; ; attempt++ {
+	for {
 		current, err := s.sendSeals(ctx, group, wasOvertaken)
 		code := pgclient.Code(err)
 		hasTimedOut := code == lockNotAvailable || code == queryCanceled
@@ -64,11 +66,17 @@ func (s *Store) sealBetweenCommits(ctx context.Context, group []state.Seal) (map
 		if err != nil {
 			return nil, err
 		}
-		isBlocked := slices.ContainsFunc(running, func(transaction string) bool { return slices.Contains(before, transaction) })
-		wasOvertaken = attempt > 1 && !isBlocked
-		before = running
+		haveEnded := !slices.ContainsFunc(running, func(transaction string) bool { return slices.Contains(watched, transaction) })
+		wasOvertaken = haveEnded && time.Since(watchedSince) < longestCommit
+		if haveEnded {
+			watched = running
+			watchedSince = time.Now()
+		}
 	}
 }
+
+// longestCommit is the time after which a commit counts as blocked. The statements of the program may take 2 s.
+const longestCommit = 2500 * time.Millisecond
 
 // listRunning lists the transactions for which a lock of the whole table would wait. Every role may ask.
 const listRunning = `
@@ -76,13 +84,12 @@ select virtualtransaction from pg_catalog.pg_locks
 where relation = '{schema}.fences'::regclass and granted and mode <> 'AccessShareLock'
   and database = (select oid from pg_catalog.pg_database where datname = current_database())`
 
-const (
-	// limitRows bounds an attempt with row locks. The lock_timeout in seal_v4 begins again for each shard. The function cannot set this
-	// limit, because a running statement keeps its timeout.
-	limitRows = `select set_config('statement_timeout', '1s', true)`
-	// limitTable bounds how long other commits wait behind the lock of the table, if a commit has got blocked since listRunning.
-	limitTable = `select set_config('lock_timeout', '250ms', true)`
-)
+// limitRows bounds an attempt with row locks. The lock_timeout in seal_v4 begins again for each shard. The function cannot set this limit,
+// because a running statement keeps its timeout.
+const limitRows = `select set_config('statement_timeout', '1s', true)`
+
+// limitTable bounds how long other commits wait behind the lock of the table, if a commit has got blocked since listRunning.
+const limitTable = `select set_config('lock_timeout', $1::bigint::text, true)`
 
 // sendSeals calls seal_v4, with or without a lock of the whole table. It returns the stored fences of the shards that
 // were refused. The map's keys are positions in the group, starting with 1.
@@ -100,7 +107,7 @@ func (s *Store) sendSeals(ctx context.Context, group []state.Seal, table bool) (
 	err := s.connections.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
 		var batch pgx.Batch // one transaction, and one round trip
 		if table {
-			batch.Queue(limitTable)
+			batch.Queue(limitTable, longestCommit.Milliseconds())
 		} else {
 			batch.Queue(limitRows)
 		}
