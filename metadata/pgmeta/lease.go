@@ -71,16 +71,15 @@ func (s *Store) Revoke(ctx context.Context, id metadata.LeaseID) error {
 	return err
 }
 
-// changeLease runs a statement that has one row if the lease exists, and otherwise writes nothing.
+// changeLease runs a statement that writes only if the lease exists.
 func (s *Store) changeLease(ctx context.Context, what, sql string, id metadata.LeaseID) (exists bool, err error) {
+	var primary pgclient.Primary
 	err = s.write(ctx, what, func(ctx context.Context, c *pgxpool.Conn) error {
-		tag, err := c.Exec(ctx, sql, int64(id))
-		exists = tag.RowsAffected() > 0
-		if err != nil || exists {
-			return pgclient.ExplainGuard(err)
-		}
-		return s.tables.AwaitStandbys(ctx, c)
+		return pgclient.ExplainGuard(c.QueryRow(ctx, sql, int64(id)).Scan(&exists, &primary))
 	})
+	if err == nil && !exists {
+		err = s.confirm(ctx, what, primary)
+	}
 	return exists, err
 }
 

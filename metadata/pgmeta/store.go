@@ -77,6 +77,9 @@ type statements struct {
 	get, list, commit, grant, renew, revoke, upkeep, changes, skipLost string
 }
 
+// leaseResult ends the statements of changeLease.
+const leaseResult = `select count(*) > 0, ` + pgclient.ReadPrimary + ` from changed`
+
 func newStatements(schema string) statements {
 	in := func(sql string) string { return pgclient.InSchema(schema, sql) }
 	return statements{
@@ -94,15 +97,17 @@ where r.id = 1 order by e.key`),
 		// afterwards, and take it for empty if an administrator has replaced it meanwhile.
 		commit: in(`
 with locked as (select from {schema}.metadata_entries)
-select applied, gone, revision
+select applied, gone, revision, ` + pgclient.ReadPrimary + `
 from {schema}.metadata_commit_v1($1::bigint[], $2::bytea[], $3::bigint[], $4::bytea[], $5::bytea[], $6::bigint[])`),
 		grant: in(`
 insert into {schema}.metadata_leases (ttl, deadline)
 values ($1::bigint, $1::bigint + {schema}.metadata_time_v1()) returning id`),
 		renew: in(`
-update {schema}.metadata_leases set deadline = ttl + {schema}.metadata_time_v1() where id = $1::bigint`),
+with changed as (update {schema}.metadata_leases set deadline = ttl + {schema}.metadata_time_v1() where id = $1::bigint returning id)
+` + leaseResult),
 		revoke: in(`
-select {schema}.metadata_end_leases_v1(id, null) from {schema}.metadata_leases where id = $1::bigint`),
+with changed as materialized (select {schema}.metadata_end_leases_v1(id, null) from {schema}.metadata_leases where id = $1::bigint)
+` + leaseResult),
 		upkeep:   in(`select {schema}.metadata_upkeep_v1()`),
 		changes:  in(readChanges),
 		skipLost: in(skipLost),
@@ -192,17 +197,15 @@ func (s *Store) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, er
 	defer leave()
 	var r metadata.Result
 	var gone bool
+	var primary pgclient.Primary
 	err = s.write(ctx, "the commit", func(ctx context.Context, c *pgxpool.Conn) error {
-		err := c.QueryRow(ctx, s.connections.Guard.Of(s.sql.commit), commitArgs(t)...).Scan(&r.Applied, &gone, &r.Revision)
-		if err != nil {
-			return pgclient.ExplainGuard(err)
-		}
-		hasLockedRevision := r.Applied && len(t.Then) > 0
-		if hasLockedRevision {
-			return nil
-		}
-		return s.tables.AwaitStandbys(ctx, c)
+		row := c.QueryRow(ctx, s.connections.Guard.Of(s.sql.commit), commitArgs(t)...)
+		return pgclient.ExplainGuard(row.Scan(&r.Applied, &gone, &r.Revision, &primary))
 	})
+	hasLockedRevision := r.Applied && len(t.Then) > 0
+	if err == nil && !hasLockedRevision {
+		err = s.confirm(ctx, "the commit", primary)
+	}
 	if err != nil {
 		return metadata.Result{}, err
 	}
@@ -250,6 +253,14 @@ func (s *Store) write(ctx context.Context, what string, do func(context.Context,
 	}
 	if err != nil {
 		return fmt.Errorf("pgmeta: %s %s: %w", what, pgclient.Outcome(err), err)
+	}
+	return nil
+}
+
+// confirm follows a request that has written nothing, and so has not waited for the standbys.
+func (s *Store) confirm(ctx context.Context, what string, primary pgclient.Primary) error {
+	if err := s.connections.AwaitStandbys(ctx, s.tables, primary); err != nil {
+		return fmt.Errorf("pgmeta: %s has changed nothing, but %w", what, err)
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+	"sync/atomic"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -156,11 +157,61 @@ func TestStandbyIsNeverCurrent(t *testing.T) {
 	})
 }
 
+// TestAnswerAcrossFailover lets each wait for the standby reach the next primary, as after a switch of the address. That server cannot
+// confirm what was read on the old one.
+func TestAnswerAcrossFailover(t *testing.T) {
+	t.Parallel()
+	servers := pgtest.NewReplicated(t)
+	cfg, err := pgclient.Parse(servers.Primary.Conn, DefaultMaxConns)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var isSwitching atomic.Bool
+	var connections atomic.Int32
+	cfg.AfterRelease = func(*pgx.Conn) bool { return !isSwitching.Load() }
+	cfg.BeforeConnect = func(_ context.Context, c *pgx.ConnConfig) error {
+		if isSwitching.Load() && connections.Add(1) > 1 {
+			c.Host = servers.Standby.Dir
+		}
+		return nil
+	}
+	s, err := OpenConfig(deadline(t), cfg)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	changeAll(t, s)
+	if err := servers.Standby.Promote(); err != nil {
+		t.Fatal(err)
+	}
+	next := pgtest.Alone{Conn: servers.Standby.Conn}
+	next.SetStandbys(t, "")
+
+	reads := eachRead(deadline(t), s)
+	requests := map[string]func() (any, error){
+		"a refusal": func() (any, error) {
+			return nil, s.Commit(deadline(t), []state.Commit{writing(0, "a", 7), writing(1, "a", 7)})
+		},
+		"Bind": func() (any, error) { return nil, s.Bind(deadline(t), "cluster") },
+	}
+	for _, name := range []string{"Find", "Count", "Read", "a query of the program"} {
+		requests[name] = reads[name]
+	}
+	isSwitching.Store(true)
+	for name, request := range requests {
+		s.connections.Pool.Reset()
+		connections.Store(0)
+		if got, err := request(); !errors.Is(err, pgclient.ErrOtherPrimary) {
+			t.Errorf("%s: got %v, %v, want no answer", name, got, err)
+		}
+	}
+}
+
 func wantOutdated(t *testing.T, requests map[string]func() (any, error)) {
 	t.Helper()
 	for name, request := range requests {
-		if got, err := request(); !errors.Is(err, pgclient.ErrOutdated) {
-			t.Errorf("%s: got %v, %v, want a refusal", name, got, err)
+		if got, err := request(); !errors.Is(err, pgclient.ErrOutdated) || errors.Is(err, state.ErrInvalid) {
+			t.Errorf("%s: got %v, %v, want a refusal that may pass", name, got, err)
 		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -42,18 +43,18 @@ func (e *encoder) ReadTables(ctx context.Context, earlier []state.Statement, sql
 		return err
 	}
 	defer leave()
-	var hasStandbys bool
+	var primary pgclient.Primary
 	var result error
 	err = e.connections.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
-		hasStandbys, result = e.readOnly(ctx, c.Conn(), earlier, sql, args, scan)
+		primary, result = e.readOnly(ctx, c.Conn(), earlier, sql, args, scan)
 		isLost := c.Conn().IsClosed() && pgclient.Code(result) == ""
 		if isLost || errors.Is(result, pgclient.ErrOutdated) {
 			return result
 		}
 		return nil // the query itself has failed, and is not sent again
 	})
-	if err == nil && hasStandbys {
-		err = e.connections.Ask(ctx, e.tables.AwaitStandbys)
+	if err == nil {
+		err = e.connections.AwaitStandbys(ctx, e.tables, primary)
 	}
 	switch code := pgclient.Code(result); {
 	case err != nil:
@@ -68,11 +69,11 @@ func (e *encoder) ReadTables(ctx context.Context, earlier []state.Statement, sql
 
 // readOnly runs a query in a transaction that cannot write, and is rolled back.
 func (e *encoder) readOnly(ctx context.Context, c *pgx.Conn, earlier []state.Statement, sql string, args []any,
-	scan func(pgx.Rows) error) (hasStandbys bool, err error) {
+	scan func(pgx.Rows) error) (_ pgclient.Primary, err error) {
 	var b statementBatch
 	b.add("begin read only")
 	b.add(countPrepared)
-	b.add(e.connections.Guard.Of("select " + pgclient.HasStandbys))
+	b.add(e.connections.Guard.Of("select " + pgclient.ReadPrimary))
 	b.add(limitStatement + limitIdle)
 	for _, s := range earlier {
 		if isSetting(s.SQL) {
@@ -84,8 +85,11 @@ func (e *encoder) readOnly(ctx context.Context, c *pgx.Conn, earlier []state.Sta
 	if hasPassedGuard := len(begun) > 2 && len(begun[2].Rows) > 0; !hasPassedGuard {
 		err = pgclient.ExplainGuard(err)
 	}
+	var primary int64
 	if err == nil {
-		hasStandbys = string(begun[2].Rows[0][0]) == "t"
+		primary, err = strconv.ParseInt(string(begun[2].Rows[0][0]), 10, 64)
+	}
+	if err == nil {
 		rows, _ := c.Query(ctx, keepOnPrimary+sql, append([]any{pgx.QueryExecModeDescribeExec}, args...)...) // rows has the error
 		err = scan(rows)
 		rows.Close()
@@ -94,7 +98,7 @@ func (e *encoder) readOnly(ctx context.Context, c *pgx.Conn, earlier []state.Sta
 	if failure != nil || len(begun) < 2 || len(begun[1].Rows) == 0 || string(begun[1].Rows[0][0]) != string(ended[len(ended)-1].Rows[0][0]) {
 		_ = c.Close(ctx) // the pool opens another one
 	}
-	return hasStandbys, err
+	return pgclient.Primary(primary), err
 }
 
 // isSetting reports whether a statement begins with a call of set_config.

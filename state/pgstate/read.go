@@ -22,12 +22,12 @@ const inRange = `i.kind = $1::bytea and i.index = $2::bytea and (i.value, i.key)
 const witnessVersion = `coalesce((select version from {schema}.load_v4($7::bytea, $8::bigint, $9::bytea) where what = 1 and $9::bytea <> ''), 0)`
 
 // headColumns are the columns of a head.
-const headColumns = witnessVersion + `, ` + pgclient.HasStandbys
+const headColumns = witnessVersion + `, ` + pgclient.ReadPrimary
 
 // head is what a query reads beside its entries.
 type head struct {
-	witness     uint64
-	hasStandbys bool
+	witness uint64
+	primary pgclient.Primary
 }
 
 const (
@@ -43,7 +43,7 @@ order by f.ordinality`
 	readActors = lockIndex + `
 select ` + headColumns + `, null::bytea, 0::bigint, null::bytea, 0::bigint, null::bytea, null::bytea
 union all (
-select 0, false, i.value, i.shard, i.key, a.version, a.record,
+select 0, 0, i.value, i.shard, i.key, a.version, a.record,
   (select r.value from {schema}.actor_rows r where r.kind = i.kind and r.shard = i.shard and r.key = i.key and r.name = $10::bytea)
 from (select * from {schema}.index_entries i where ` + inRange + ` order by i.value {order}, i.key {order} limit $11::bigint) i,
   lateral (select a.version, a.record from {schema}.actors a where a.kind = i.kind and a.shard = i.shard and a.key = i.key offset 0) a
@@ -53,14 +53,9 @@ order by i.value {order}, i.key {order})`
 // acceptHead comes between the read of a query and its first result. It waits until the standbys have what the query has seen. A reader
 // cannot do that, because the wait needs a write.
 func (s *Store) acceptHead(ctx context.Context, h head, w *state.Witness) error {
-	if h.hasStandbys && !s.isReader {
-		ctx, leave, err := s.connections.Enter(ctx)
-		if err != nil {
+	if !s.isReader {
+		if err := s.connections.AwaitStandbys(ctx, s.tables, h.primary); err != nil {
 			return err
-		}
-		defer leave()
-		if err := s.connections.Ask(ctx, s.tables.AwaitStandbys); err != nil {
-			return fmt.Errorf("the synchronous standbys have not confirmed the result: %w", err)
 		}
 	}
 	if w != nil {
@@ -153,7 +148,7 @@ func (r *reading) scan(rows pgx.Rows) (more bool, err error) {
 		var a state.FoundActor
 		var value, key, row []byte
 		var h head
-		if err := rows.Scan(&h.witness, &h.hasStandbys, &value, &a.Actor.Shard.Number, &key, &a.Version, &a.Record, &row); err != nil {
+		if err := rows.Scan(&h.witness, &h.primary, &value, &a.Actor.Shard.Number, &key, &a.Version, &a.Record, &row); err != nil {
 			return false, err
 		}
 		if key == nil {
@@ -203,7 +198,7 @@ func countRange(ctx context.Context, s *Store, r state.Range) (n int, err error)
 	var h head
 	err = readSlowly(ctx, s, func(ctx context.Context, c *pgxpool.Conn) error {
 		return s.connections.ReadByKey(ctx, c, func(rows pgx.Rows) error {
-			_, err := pgx.ForEachRow(rows, []any{&h.witness, &h.hasStandbys, &n}, func() error { return nil })
+			_, err := pgx.ForEachRow(rows, []any{&h.witness, &h.primary, &n}, func() error { return nil })
 			return err
 		}, inSchema(s.schema, countEntries), rangeArgs(r)...)
 	})

@@ -279,15 +279,20 @@ func readRefusal(row [][]byte) (*refusal, error) {
 	if err != nil {
 		return nil, fmt.Errorf("state: PostgreSQL refused a commit with the number %q", row[0])
 	}
+	primary, err := strconv.ParseInt(string(row[4]), 10, 64)
+	if err != nil {
+		return nil, fmt.Errorf("state: PostgreSQL refused a commit with the start time %q", row[4])
+	}
 	var epoch *string
 	if row[2] != nil {
 		text := string(row[2])
 		epoch = &text
 	}
-	r := &refusal{at: at, fenced: string(row[1]) == "t"}
+	r := &refusal{at: at, fenced: string(row[1]) == "t", primary: pgclient.Primary(primary)}
 	r.current, err = decodeFence(epoch, slices.Clone(row[3]))
 	return r, err
 }
 
-// refusalFormats are the formats of the columns of commit_v4 and noteRefusal: text, and binary for the session.
-var refusalFormats = []int16{pgx.TextFormatCode, pgx.TextFormatCode, pgx.TextFormatCode, pgx.BinaryFormatCode, pgx.TextFormatCode}
+// refusalFormats are the formats of refusalColumns and noteRefusal: text, and binary for the session.
+var refusalFormats = []int16{pgx.TextFormatCode, pgx.TextFormatCode, pgx.TextFormatCode, pgx.BinaryFormatCode, pgx.TextFormatCode,
+	pgx.TextFormatCode}

@@ -78,15 +78,20 @@ func setPaused(ctx context.Context, store state.Store, paused bool) (changed boo
 	}
 	for {
 		status, version, err := loadStatus(ctx, store)
-		if err != nil || (status == Paused) == paused {
+		isDone := (status == Paused) == paused
+		if err != nil || (isDone && status == Never) {
 			return false, err
 		}
-		err = store.Commit(ctx, []state.Commit{{Actor: actor, Fence: fence, Version: version, Record: value}})
+		c := state.Commit{Actor: actor, Fence: fence, Version: version, Record: value}
+		if isDone { // the load may show a write that is not confirmed: see state.Store
+			c = state.Commit{Actor: actor, Fence: fence, Version: version, Check: true}
+		}
+		err = store.Commit(ctx, []state.Commit{c})
 		if conflict := new(state.ConflictError); !errors.As(err, &conflict) {
 			if err != nil {
 				return false, fmt.Errorf("pause: the record may or may not be written: %w", err)
 			}
-			return true, nil
+			return !isDone, nil
 		}
 	}
 }

@@ -1,10 +1,12 @@
 package pause_test
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/cajun-go/cajun/internal/cluster/pause"
 	"github.com/cajun-go/cajun/state/memstate"
+	"github.com/cajun-go/cajun/state/statetest"
 )
 
 func TestPause(t *testing.T) {
@@ -36,5 +38,21 @@ func TestPause(t *testing.T) {
 		end(true)
 		want(pause.Resumed)
 		end(false)
+	}
+}
+
+// TestRepeatedEnd checks that End does not succeed because of a write that the store has shown, but never confirmed.
+func TestRepeatedEnd(t *testing.T) {
+	real := memstate.New()
+	defer real.Close()
+	store := statetest.NewUnreliable(real, nil)
+	if err := pause.Begin(t.Context(), store.Store()); err != nil {
+		t.Fatal(err)
+	}
+	store.SetPlan(statetest.CommitScript(statetest.Hide, statetest.Hide))
+	for _, want := range []error{statetest.ErrUnknown, statetest.ErrUnknown, nil} {
+		if was, err := pause.End(t.Context(), store.Store()); was || !errors.Is(err, want) {
+			t.Errorf("End returned %t, %v; want false, %v", was, err, want)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
@@ -55,7 +56,9 @@ func (cs *Connections) setGuards(ctx context.Context) error {
 
 // ExplainGuard adds the reason to the error of a statement whose Guard has not held, and returns other errors as they are.
 func ExplainGuard(err error) error {
-	if Code(err) == divisionByZero {
+	refusal, ok := errors.AsType[*pgconn.PgError](err)
+	isOutsideFunctions := ok && refusal.Where == "" // a trigger may divide by zero, too
+	if isOutsideFunctions && refusal.Code == divisionByZero {
 		return fmt.Errorf("%w: %w", ErrOutdated, err)
 	}
 	return err

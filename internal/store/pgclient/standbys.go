@@ -3,6 +3,7 @@ package pgclient
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -19,17 +20,44 @@ import (
 // ErrUnreplicated is the error of a write that is committed on this server, but was not confirmed by the required standbys.
 var ErrUnreplicated = errors.New("the wait for synchronous replication was cancelled")
 
-// HasStandbys is a condition in SQL. It is true if commits wait for standbys.
-const HasStandbys = `current_setting('synchronous_standby_names') <> ''`
+// ErrOtherPrimary is the error of AwaitStandbys after a failover or a restart.
+var ErrOtherPrimary = errors.New("another server has become the primary, or the server has restarted")
+
+// A Primary identifies one start of a server whose commits wait for standbys. It is 0 if they wait for none.
+type Primary int64
+
+const (
+	// ReadPrimary is the Primary as an expression in SQL. It belongs into the statement whose result needs AwaitStandbys.
+	ReadPrimary = `case current_setting('synchronous_standby_names') when '' then 0 else ` + startTime + ` end`
+	startTime   = `(date_part('epoch', pg_postmaster_start_time()) * 1e6)::bigint`
+)
 
 // lockVersion writes WAL without changing data, because the server logs the locks of rows. This lock conflicts with no other request.
-const lockVersion = `select from {meta} where name = 'version' and ` + HasStandbys + ` for key share`
+const lockVersion = `select from {meta} where name = 'version' and ` + startTime + ` = $1::bigint for key share`
 
-// AwaitStandbys returns when the synchronous standbys have each transaction that was visible before the call. Call it within Send, which
-// notices a cancelled wait.
-func (t Tables) AwaitStandbys(ctx context.Context, c *pgxpool.Conn) error {
-	_, err := c.Exec(ctx, t.sql(lockVersion))
-	return err
+// AwaitStandbys returns when the synchronous standbys have each transaction that was visible on a primary before the call. It fails if it
+// reaches another server, which may lack some of them.
+func (cs *Connections) AwaitStandbys(ctx context.Context, t Tables, of Primary) error {
+	if of == 0 {
+		return nil
+	}
+	ctx, leave, err := cs.Enter(ctx)
+	if err != nil {
+		return err
+	}
+	defer leave()
+
+	err = cs.Ask(ctx, func(ctx context.Context, c *pgxpool.Conn) error {
+		locked, err := c.Exec(ctx, t.sql(lockVersion), int64(of))
+		if err == nil && locked.RowsAffected() == 0 {
+			return ErrOtherPrimary
+		}
+		return err
+	})
+	if err != nil {
+		return fmt.Errorf("the synchronous standbys have not confirmed the result: %w", err)
+	}
+	return nil
 }
 
 // unreplicatedNote is a key in a connection's custom data.

@@ -24,6 +24,7 @@ const (
 	repeatedSealsAwaitStandby
 	loadInDoubtIsChecked
 	queriesAwaitStandby
+	waitsStayOnPrimary
 	endOfStandbyRules
 )
 
@@ -173,7 +174,9 @@ func (m standbyModel) servers(s *standbyState, step, fault standbyEvent) {
 	fault("THE STANDBY IS PROMOTED", func(u *standbyState) {
 		u.primary = u.standby
 		u.delayed = server{}
-		u.found = 0
+		if m.has(waitsStayOnPrimary) {
+			u.found = 0
+		}
 		if u.request.isDecided {
 			u.loseAnswer()
 		}

@@ -20,13 +20,13 @@ func NewAlone(t testing.TB) Alone {
 // WithoutStandby runs do while each commit waits for a standby that never comes.
 func (a Alone) WithoutStandby(t testing.TB, do func()) {
 	t.Helper()
-	a.awaitStandbys(t, "away")
-	defer a.awaitStandbys(t, "")
+	a.SetStandbys(t, "away")
+	defer a.SetStandbys(t, "")
 	do()
 }
 
-// awaitStandbys sets synchronous_standby_names. The checkpointer applies it to commits, and reads it before a checkpoint.
-func (a Alone) awaitStandbys(t testing.TB, names string) {
+// SetStandbys sets synchronous_standby_names. The checkpointer applies it to commits, and reads it before a checkpoint.
+func (a Alone) SetStandbys(t testing.TB, names string) {
 	t.Helper()
 	c := Connect(t, a.Conn)
 	c.Do("set synchronous_commit = local")
