@@ -15,7 +15,7 @@ import (
 
 const (
 	// probeInterval is the time between the empty messages that a node sends to itself. The connection is lost after maxProbes
-	// intervals without one. In a cluster, a queue can stop or lose its name without a notice to its consumer.
+	// intervals without any message. In a cluster, a queue can stop or lose its name without a notice to its consumer.
 	probeInterval = time.Second
 	maxProbes     = 5
 )
@@ -83,12 +83,11 @@ func (c *conn) receive(in brokerlink.Handler) error {
 	for {
 		select {
 		case m, open := <-c.messages:
-			switch {
-			case !open:
+			if !open {
 				return c.reason()
-			case len(m.Body) == 0:
-				silent = 0
-			default:
+			}
+			silent = 0 // a probe can be far behind other messages
+			if len(m.Body) > 0 {
 				in.Receive(m.Body)
 			}
 		case r, open := <-c.returned:
