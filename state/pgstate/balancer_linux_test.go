@@ -132,6 +132,7 @@ func TestStandbyIsNeverCurrent(t *testing.T) {
 				if isOpen {
 					c.Host = standby.Host
 					c.ValidateConnect = nil
+					c.RuntimeParams["log_parameter_max_length_on_error"] = "64" // adds a context to each error
 				}
 				return nil
 			}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
@@ -24,12 +23,16 @@ const (
 	seesCommits = `current_setting('transaction_isolation') = 'read committed'`
 )
 
+// noBuckets is the SQLSTATE of width_bucket with a count of 0. A plain query can raise an error only through a function. Unlike a division
+// by zero, this error is not one that a trigger makes by accident.
+const noBuckets = "2201G"
+
 // A Guard is a condition in SQL that holds where a read sees each earlier commit.
 type Guard string
 
 // Of returns a query with the same result as sql, which fails unless the condition holds. The server checks that before it runs sql.
 func (g Guard) Of(sql string) string {
-	return "select * from (" + sql + "\n) guarded where (select 1 / (" + string(g) + ")::int) = 1"
+	return "select * from (" + sql + "\n) guarded where (select width_bucket(0, 0, 1, (" + string(g) + ")::int)) = 1"
 }
 
 // setGuards sets Guard and SnapshotGuard. They allow a standby only for a reader whose address leads to one.
@@ -56,9 +59,7 @@ func (cs *Connections) setGuards(ctx context.Context) error {
 
 // ExplainGuard adds the reason to the error of a statement whose Guard has not held, and returns other errors as they are.
 func ExplainGuard(err error) error {
-	refusal, ok := errors.AsType[*pgconn.PgError](err)
-	isOutsideFunctions := ok && refusal.Where == "" // a trigger may divide by zero, too
-	if isOutsideFunctions && refusal.Code == divisionByZero {
+	if Code(err) == noBuckets {
 		return fmt.Errorf("%w: %w", ErrOutdated, err)
 	}
 	return err

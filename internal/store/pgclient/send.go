@@ -18,7 +18,6 @@ import (
 const (
 	serializationFailure  = "40001"
 	deadlockDetected      = "40P01"
-	divisionByZero        = "22012"
 	readOnlyTransaction   = "25006"
 	diskFull              = "53100"
 	undefinedTable        = "42P01"
