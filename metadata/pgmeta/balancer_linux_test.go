@@ -9,7 +9,7 @@ import (
 	"github.com/cajun-go/cajun/metadata"
 )
 
-// TestStandbyIsNeverCurrent reads through Pgpool-II, whose standby lacks the only entry.
+// TestStandbyIsNeverCurrent reads through Pgpool-II, whose standby lacks the tables.
 func TestStandbyIsNeverCurrent(t *testing.T) {
 	t.Parallel()
 	servers := pgtest.NewReplicated(t)
@@ -22,8 +22,8 @@ func TestStandbyIsNeverCurrent(t *testing.T) {
 		t.Cleanup(func() { s.Close() })
 		return s
 	}
-	direct := connect(servers.Primary.Conn)
 	servers.StopReplay(t)
+	direct := connect(servers.Primary.Conn)
 	revision := put(t, direct, "key", "value", 0).Revision
 
 	s := connect(servers.NewBalancer(t, ""))

@@ -53,6 +53,9 @@ type Tables struct {
 	// Additions are migrations that older versions do not notice, so their nodes still start afterwards. A new schema gets
 	// them after the steps. Its row "additions" contains the number of additions that were run.
 	Additions []string
+
+	// guard is that of the connections of Prepare.
+	guard Guard
 }
 
 // NewTables returns the tables whose migrations are the files in migrations/steps and migrations/additions, in the order
@@ -106,13 +109,14 @@ func InSchema(schema, sql string) string {
 
 // Prepare checks the server's settings and brings the tables up to date. For a reader, it only checks that no step is missing.
 func (t Tables) Prepare(ctx context.Context, cs *Connections) error {
+	t.guard = cs.Guard
 	mayMigrate := !IsReader(ctx)
-	return cs.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return t.prepare(ctx, c, mayMigrate) })
+	return ExplainGuard(cs.Send(ctx, func(ctx context.Context, c *pgxpool.Conn) error { return t.prepare(ctx, c, mayMigrate) }))
 }
 
 func (t Tables) prepare(ctx context.Context, c *pgxpool.Conn, mayMigrate bool) error {
 	var now durability
-	if err := c.QueryRow(ctx, "select "+readDurability).Scan(&now.commit, &now.messages, &now.standbys); err != nil {
+	if err := c.QueryRow(ctx, t.guard.Of("select "+readDurability)).Scan(&now.commit, &now.messages, &now.standbys); err != nil {
 		return fmt.Errorf("cannot read the settings of PostgreSQL: %w", err)
 	}
 	if err := now.check(); err != nil && mayMigrate { // a reader commits nothing
@@ -145,7 +149,7 @@ type querier interface {
 // does not know the version.
 func (t Tables) version(ctx context.Context, q querier) (int, error) {
 	var there bool
-	err := q.QueryRow(ctx, "select exists (select from pg_catalog.pg_tables where schemaname = $1 and tablename = $2)",
+	err := q.QueryRow(ctx, t.guard.Of("select exists (select from pg_catalog.pg_tables where schemaname = $1 and tablename = $2)"),
 		t.Schema, t.Meta).Scan(&there)
 	if err != nil {
 		return 0, fmt.Errorf("cannot look for schema %q: %w", t.Schema, err)
@@ -154,7 +158,7 @@ func (t Tables) version(ctx context.Context, q querier) (int, error) {
 		return 0, nil
 	}
 	var text string
-	err = q.QueryRow(ctx, t.sql("select convert_from(value, 'UTF8') from {meta} where name = 'version'")).
+	err = q.QueryRow(ctx, t.guard.Of(t.sql("select convert_from(value, 'UTF8') from {meta} where name = 'version'"))).
 		Scan(&text)
 	refusal := new(pgconn.PgError)
 	if errors.Is(err, pgx.ErrNoRows) || (errors.As(err, &refusal) && refusal.Code == undefinedTable) {
@@ -260,8 +264,8 @@ func (t Tables) add(ctx context.Context, c *pgxpool.Conn) error {
 
 // added returns the number of additions that were run.
 func (t Tables) added(ctx context.Context, q querier) (n int, err error) {
-	err = q.QueryRow(ctx, t.sql("select coalesce(max(convert_from(value, 'UTF8')::int), 0) from {meta} where name = 'additions'")).
-		Scan(&n)
+	const readAdded = "select coalesce(max(convert_from(value, 'UTF8')::int), 0) from {meta} where name = 'additions'"
+	err = q.QueryRow(ctx, t.guard.Of(t.sql(readAdded))).Scan(&n)
 	if err != nil {
 		return 0, fmt.Errorf("cannot read the additions to schema %q: %w", t.Schema, err)
 	}
