@@ -15,8 +15,8 @@ import (
 // This file makes revisions rise again after the database has lost some. Nodes ignore entries that seem older than those they know,
 // so they would otherwise keep the lost owners of shards for ever.
 
-var errWentBack = errors.New("pgmeta: the database has lost revisions: was a backup restored, " +
-	"or did a standby take over that was not synchronous?")
+var errWentBack = errors.New("pgmeta: the database has lost revisions: after a failover to a synchronous standby, only unconfirmed " +
+	"ones; otherwise, was a backup restored, or did a standby take over that was not synchronous?")
 
 // lostRevisions is more than a failover can lose. Other nodes may have seen higher revisions than this one.
 const lostRevisions = 1 << 30

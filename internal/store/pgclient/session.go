@@ -49,7 +49,7 @@ select s.name, s.setting, w.value, w.reason from pg_catalog.pg_settings s join (
   ('array_nulls', 'on', 'null in arrays would become text'),
   ('bytea_output', 'hex', 'rows could not be read'),
   ('client_encoding', 'UTF8', ''),
-  ('default_transaction_isolation', 'read committed', 'a request could take a table that is being replaced for an empty one'),
+  ('default_transaction_isolation', 'read committed', 'reads could miss rows while a table is partitioned'),
   ('lock_timeout', '0', ''),
   ('statement_timeout', '0', ''),
   ('transaction_timeout', '0', '')
@@ -65,7 +65,7 @@ func fitSession(ctx context.Context, c *pgx.Conn, pooled bool, params map[string
 	var name, now, value, reason string
 	_, err = pgx.ForEachRow(rows, []any{&name, &now, &value, &reason}, func() error {
 		if pooled && reason != "" {
-			return fmt.Errorf("%s is %s, so %s: set it to '%s' for this role or database", name, now, reason, value)
+			return fmt.Errorf("%s is %s, so %s: set it to '%s' for the role that logs in, and let the pooler reconnect", name, now, reason, value)
 		}
 		if _, chosen := params[name]; !pooled && (!chosen || reason != "") {
 			params[name] = value
