@@ -115,10 +115,12 @@ func TestByKeyErrors(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
+	var errs []error
 	for _, err := range probev1cajun.AuctionsByKey(client).All(ctx) {
-		if !errors.Is(err, context.Canceled) {
-			t.Errorf("after a cancellation, the error is %v", err)
-		}
+		errs = append(errs, err)
+	}
+	if len(errs) != 1 || !errors.Is(errs[0], context.Canceled) {
+		t.Errorf("after a cancellation, the errors are %v", errs)
 	}
 }
 

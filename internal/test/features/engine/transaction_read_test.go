@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -50,10 +51,13 @@ func TestReaderOfBusyActors(t *testing.T) {
 						}
 						return nil
 					})
-					if c.end != nil && err != nil {
-						return nil
+					if c.end == nil {
+						return err
 					}
-					return err
+					if !strings.Contains(fmt.Sprint(err), errRehearsed.Error()) {
+						t.Errorf("the reader has ended with %v, want its own error", err)
+					}
+					return nil
 				})...)
 				if runs != 2 {
 					t.Errorf("the reader has run %d times, want 2", runs)
