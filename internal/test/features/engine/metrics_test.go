@@ -74,13 +74,13 @@ func TestMetrics(t *testing.T) {
 		const kind, add = `{cajun_kind="probe.v1.Counter"`, `,rpc_method="probe.v1.Counter/Add"`
 		wantMetrics(t, w.Node(1), map[string]string{
 			"cajun_calls_total" + kind + add + `,cajun_delivery="exactly_once",rpc_status_code="ok"}`: "2",
-			"cajun_turn_duration_seconds_sum" + kind + add + "}":                                               "0.2",
-			"cajun_call_repeats_total" + kind + "}":                                                            "1",
-			"cajun_dead_letters_total" + kind + "}":                                                            "1",
-			"cajun_timer_delay_seconds_count" + kind + "}":                                                     "1",
-			"cajun_actors" + kind + "}":                                                                        "1",
-			"cajun_mailbox_calls" + kind + "}":                                                                 "0",
-			`cajun_members{cajun_member_state="active"}`:                                                       "2",
+			"cajun_turn_duration_seconds_sum" + kind + add + "}":                                      "0.2",
+			"cajun_call_repeats_total" + kind + "}":                                                   "1",
+			"cajun_dead_letters_total" + kind + "}":                                                   "1",
+			"cajun_timer_delay_seconds_count" + kind + "}":                                            "1",
+			"cajun_actors" + kind + "}":                                                               "1",
+			"cajun_mailbox_calls" + kind + "}":                                                        "0",
+			`cajun_members{cajun_member_state="active"}`:                                              "2",
 			"cajun_ready": "1",
 		})
 		wantMetrics(t, w.Node(0), map[string]string{
