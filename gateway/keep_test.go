@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
 )
 
 // TestKeptErrors checks the outcome of an error that keeps its changes: after a call, a dry run, and the approval of equal changes.

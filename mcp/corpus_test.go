@@ -22,7 +22,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	"github.com/cajun-go/cajun/internal/spec/protofile"
-	shapesv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/shapes/v1"
+	shapesv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/shapes/v1"
 	"github.com/cajun-go/cajun/mcp"
 )
 

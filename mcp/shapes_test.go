@@ -12,8 +12,8 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	shapesv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/shapes/v1"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/shapes/v1/shapesv1cajun"
+	shapesv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/shapes/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/shapes/v1/shapesv1cajun"
 	"github.com/cajun-go/cajun/mcp"
 )
 

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
-	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
+	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
 )
 
 // TestSecretsInArguments checks the texts that a driver makes of values with hidden fields.

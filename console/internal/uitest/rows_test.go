@@ -21,8 +21,8 @@ import (
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/approval"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/rowadmin"
 )
 
 // talk fills a room with 1,200 messages.

@@ -23,10 +23,10 @@ import (
 	"github.com/cajun-go/cajun/internal/admin/table"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
-	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/rowadmin"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )

@@ -15,9 +15,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	earlierv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/earlier/v1"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/earlier/v1/earlierv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	earlierv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/earlier/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/earlier/v1/earlierv1cajun"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // TestExport runs the command against a cluster. The token of an operator names the rights.

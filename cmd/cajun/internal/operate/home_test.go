@@ -12,8 +12,8 @@ import (
 	"github.com/cajun-go/cajun/internal/approval"
 	approvalv1 "github.com/cajun-go/cajun/internal/approval/gen/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // TestHome runs the commands against a cluster. The token of an operator names the rights.

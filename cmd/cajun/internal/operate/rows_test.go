@@ -15,8 +15,8 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/rowadmin"
 )
 
 // withCollections is a node that also serves rows and histories.

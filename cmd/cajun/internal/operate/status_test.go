@@ -8,8 +8,8 @@ import (
 	"time"
 
 	actors "github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/features/queues"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/queues"
 )
 
 // TestStatusShowsFailingWork follows work from its first failure until it succeeds. A message is a dead letter in between.

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/cajuntest"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun"
-	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1/labv1cajun"
 )
 
 // TestJSONHasNoControlCharacters checks that a user's text cannot control the terminal of an operator, and keeps its value.

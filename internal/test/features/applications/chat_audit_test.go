@@ -9,9 +9,9 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/emptypb"
 
-	roomv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/room/v1"
-	"github.com/cajun-go/cajun/internal/test/features/applications/gen/room/v1/roomv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	roomv1 "github.com/cajun-go/cajun/internal/test/support/gen/room/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/room/v1/roomv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state/memstate"

@@ -10,8 +10,8 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
-	roomv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/room/v1"
-	"github.com/cajun-go/cajun/internal/test/features/applications/gen/room/v1/roomv1cajun"
+	roomv1 "github.com/cajun-go/cajun/internal/test/support/gen/room/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/room/v1/roomv1cajun"
 )
 
 // This file has a chat room with members and a history that is read in pages.

@@ -11,9 +11,9 @@ import (
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/timestamppb"
 
-	ledgerv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1"
-	"github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1/ledgerv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	ledgerv1 "github.com/cajun-go/cajun/internal/test/support/gen/ledger/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/ledger/v1/ledgerv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state/memstate"
 )

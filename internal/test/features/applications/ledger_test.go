@@ -8,8 +8,8 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
-	ledgerv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1"
-	"github.com/cajun-go/cajun/internal/test/features/applications/gen/ledger/v1/ledgerv1cajun"
+	ledgerv1 "github.com/cajun-go/cajun/internal/test/support/gen/ledger/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/ledger/v1/ledgerv1cajun"
 )
 
 // This file has an account that keeps all its entries, and books each event of another system once.

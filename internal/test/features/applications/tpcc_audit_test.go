@@ -11,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajuntest"
-	tpccv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/tpcc/v1"
-	"github.com/cajun-go/cajun/internal/test/features/applications/gen/tpcc/v1/tpccv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	tpccv1 "github.com/cajun-go/cajun/internal/test/support/gen/tpcc/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tpcc/v1/tpccv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/internal/test/support/seed"

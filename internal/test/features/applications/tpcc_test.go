@@ -11,8 +11,8 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	tpccv1 "github.com/cajun-go/cajun/internal/test/features/applications/gen/tpcc/v1"
-	"github.com/cajun-go/cajun/internal/test/features/applications/gen/tpcc/v1/tpccv1cajun"
+	tpccv1 "github.com/cajun-go/cajun/internal/test/support/gen/tpcc/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/tpcc/v1/tpccv1cajun"
 )
 
 // This file has a district and a warehouse after the transactions of TPC-C, without payments and taxes. The key of a district is

@@ -10,9 +10,9 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/auditlog"
 )
 
 // pages returns the numbers of the entries and their changed fields, page by page. It asks a node that hosts nothing.

@@ -22,12 +22,12 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
-	"github.com/cajun-go/cajun/internal/test/features/auditlog"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/auditlog"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 func TestPrepareImport(t *testing.T) {

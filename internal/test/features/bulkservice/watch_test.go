@@ -13,9 +13,9 @@ import (
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/bulk/operator"
-	"github.com/cajun-go/cajun/internal/test/features/auditlog"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/auditlog"
 )
 
 func TestWatchesFollowImports(t *testing.T) {

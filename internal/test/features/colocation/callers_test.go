@@ -24,6 +24,7 @@ import (
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/programs/colocation"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/mcp"
@@ -62,7 +63,7 @@ func TestCallersWithoutTheOption(t *testing.T) {
 	web := testserver.FreeAddress(t)
 	admin := testserver.FreeAddress(t)
 	c := neutral.Start(t, 0)
-	c.Add(Host())
+	c.Add(colocation.Host())
 	edge := c.Node(c.Add(gateway.With(web, mcp.Serve(mcp.SingleUser())), console.With(admin)))
 	older := cajun.NewPid(edge, olderDesk, "acme/1")
 	if _, err := olderAdd.Call(neutral.Context(t), older, one()); err != nil {
@@ -100,7 +101,7 @@ func TestCallersWithoutTheOption(t *testing.T) {
 // its call, so it must be in the database of the home.
 func TestApprovalsWithSeveralDatabases(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := neutral.Start(t, 1, Host(), approval.Host(), cajuntest.WithDatabasePerHome(),
+		c := neutral.Start(t, 1, colocation.Host(), approval.Host(), cajuntest.WithDatabasePerHome(),
 			cajun.WithState(spread.New(memstate.New(), memstate.New(), memstate.New())))
 		ctx := neutral.Context(t)
 		node := c.Node(0)
@@ -169,8 +170,11 @@ func TestCallerOfEarlierRecord(t *testing.T) {
 		}
 		host := func(home string) *cajun.Node {
 			kind, add := method(home)
-			return start(cajun.Host(kind, func(self *cajun.Self) (*sum, error) { return newSum(self, new(officev1.Count)) },
-				cajun.Handle(add, (*sum).Add)))
+			return start(cajun.Host(kind, func(*cajun.Self) (*officev1.Count, error) { return new(officev1.Count), nil },
+				cajun.Handle(add, func(sum *officev1.Count, _ context.Context, r *officev1.AddRequest) (*officev1.Count, error) {
+					sum.N += r.GetN()
+					return &officev1.Count{N: sum.GetN()}, nil
+				})))
 		}
 		var isDeaf atomic.Bool
 		first := host("")

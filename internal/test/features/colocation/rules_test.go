@@ -23,6 +23,7 @@ import (
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/programs/colocation"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/placement"
@@ -55,7 +56,7 @@ func wantCount(t *testing.T, want int64, pids ...getter) {
 // use the whole key, as before.
 func TestHomeOfKey(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := neutral.Start(t, 1, Host())
+		c := neutral.Start(t, 1, colocation.Host())
 		shardOf := func(pid cajun.Target) uint32 {
 			synctest.Wait() // the client learns the owner
 			s, ok := c.Client().Cluster().Owner(pid)
@@ -85,7 +86,7 @@ func TestHomeOfKey(t *testing.T) {
 
 func TestEmptyHome(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := neutral.Start(t, 1, Host())
+		c := neutral.Start(t, 1, colocation.Host())
 		ctx := neutral.Context(t)
 		desk := officev1cajun.NewDeskPid(c.Client(), "/1")
 		_, called := desk.Add(ctx, one())
@@ -188,7 +189,7 @@ func TestHomeIsInOneDatabase(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const homes, desks, ways = 9, 2, 7
 		databases := []state.Store{memstate.New(), memstate.New(), memstate.New()}
-		c := neutral.Start(t, 3, Host(), cajun.WithState(spread.New(databases...)))
+		c := neutral.Start(t, 3, colocation.Host(), cajun.WithState(spread.New(databases...)))
 		for i := range homes * desks {
 			ctx := neutral.Context(t)
 			desk := officev1cajun.NewDeskPid(c.Client(), fmt.Sprintf("t%d/%d", i%homes, i))
@@ -262,7 +263,7 @@ func TestTransactionOfTwoHomes(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				c := neutral.Start(t, 2, Host(), test.stores())
+				c := neutral.Start(t, 2, colocation.Host(), test.stores())
 				ctx := neutral.Context(t)
 				desk := officev1cajun.NewDeskPid(c.Client(), "acme/1")
 				other := officev1cajun.NewDeskPid(c.Client(), test.other+"/2")
@@ -355,7 +356,7 @@ func TestTimersOfOneHome(t *testing.T) {
 // only until their commits, and so a later timer is on time.
 func TestTimersOfLockedActors(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := neutral.Start(t, 1, Host())
+		c := neutral.Start(t, 1, colocation.Host())
 		office := func(i int) officev1cajun.OfficePid {
 			return officev1cajun.NewOfficePid(c.Client(), fmt.Sprint("acme/", i))
 		}

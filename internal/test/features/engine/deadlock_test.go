@@ -11,10 +11,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun"
-	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/link"
 )
 

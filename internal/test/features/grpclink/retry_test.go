@@ -22,9 +22,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun"
-	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
 )
 
 // retryAll is a policy that makes three attempts after each code in these tests.

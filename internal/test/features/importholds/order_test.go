@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 	"github.com/cajun-go/cajun/runtime/task/storedtask"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // This file has calls from the same node as the steps of an import. They share the numbers by which an actor recognizes repeats.

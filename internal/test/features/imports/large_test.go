@@ -14,7 +14,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 

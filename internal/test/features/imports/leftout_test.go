@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // The home also has actors of a kind that this cluster lacks.

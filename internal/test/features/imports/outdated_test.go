@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // This file repairs data that has changed since the query.

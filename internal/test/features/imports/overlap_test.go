@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // restoreBeside makes a restore on another machine. It calls during once, at the first report of a phase.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // The command is killed behind a write, before it has noted that. The program consumes the row, so a second insertion would double it.

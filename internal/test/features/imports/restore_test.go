@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // This file tests the passes of a restore: it holds all actors until their messages have arrived, closes all, and only then replaces them.

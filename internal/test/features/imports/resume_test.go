@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/bulk"
-	"github.com/cajun-go/cajun/internal/test/features/homeadmin"
+	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // interruptedCall returns a file with one call, whose import has begun and can go on.

@@ -13,11 +13,11 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/features/colocation"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	officev1 "github.com/cajun-go/cajun/internal/test/support/gen/office/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/office/v1/officev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/programs/colocation"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 )

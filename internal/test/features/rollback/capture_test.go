@@ -11,11 +11,11 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun"
-	labv1 "github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1"
-	"github.com/cajun-go/cajun/internal/test/features/dryrun/gen/v1/labv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
+	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
+	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1/labv1cajun"
 )
 
 func TestScheduleDropsNoCall(t *testing.T) {

@@ -12,11 +12,11 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/features/rowadmin"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
+	"github.com/cajun-go/cajun/internal/test/support/programs/rowadmin"
 	"github.com/cajun-go/cajun/state/pgstate"
 )
 

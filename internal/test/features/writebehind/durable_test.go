@@ -12,7 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/guarantee"
-	roomsv1 "github.com/cajun-go/cajun/internal/test/features/writebehind/gen/v1"
+	roomsv1 "github.com/cajun-go/cajun/internal/test/support/gen/rooms/v1"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/state"
 )

@@ -18,8 +18,8 @@ import (
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/features/colocation"
 	"github.com/cajun-go/cajun/internal/test/searches/crashtest/internal/process"
+	"github.com/cajun-go/cajun/internal/test/support/programs/colocation"
 	"github.com/cajun-go/cajun/member"
 )
 
