@@ -54,6 +54,13 @@ func TestRun(t *testing.T) {
 	check(t, cmd.Wait())
 }
 
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 // callSite calls a method as the user dee, and repeats the call if the node of the gateway dies.
 func callSite(ctx context.Context, t *testing.T, url, request string) string {
 	t.Helper()

@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun/gateway"
-	"github.com/cajun-go/cajun/internal/test/support/chromium"
+	"github.com/cajun-go/cajun/internal/test/browser/chromium"
 )
 
 // TestBrowser opens testdata/js/page.html, which runs the scenario with the transports for

@@ -3,6 +3,8 @@
 // Package foreign tests the gateway with clients of other projects: curl, grpcurl, buf, and Connect
 // for JavaScript in Node and in a browser. It contains only tests. ".ci/run clients" installs
 // these clients, and runs the tests.
+//
+// It is a module of its own, because it needs chromedp. It cannot be in internal/test/browser, because its actors are in gateway/internal.
 package foreign
 
 import (

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// Manual returns the folder with the README.md and the docs whose examples a test in internal/test/repository runs. That is this
+// Manual returns the folder with the README.md and the docs whose examples a test runs, four folders below the root. That is this
 // checkout, or with CAJUN_MANUAL=released that of the newest release.
 func Manual(t testing.TB) string {
 	t.Helper()

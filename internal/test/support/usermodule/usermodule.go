@@ -40,10 +40,10 @@ func New(t testing.TB) *Folder {
 // Flags returns the variable GOFLAGS for the user's commands. Flags of the test, such as -race, do not apply to them.
 func Flags(flags ...string) string { return "GOFLAGS=" + strings.Join(flags, " ") }
 
-// Checkout returns the root of this repository.
+// Checkout returns the root of this repository, also in its other modules.
 func Checkout(t testing.TB) string {
 	t.Helper()
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}").Output()
+	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/cajun-go/cajun").Output()
 	if err != nil {
 		t.Fatalf("cannot find the root of this repository: %v", err)
 	}

@@ -1,0 +1,2 @@
+// Package arena plays examples/arena in Chromium. It contains only tests.
+package arena

@@ -1,0 +1,2 @@
+// Package chat uses examples/chat in Chromium. It contains only tests.
+package chat

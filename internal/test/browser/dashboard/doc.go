@@ -1,0 +1,2 @@
+// Package dashboard uses the page of package console in Chromium. It contains only tests.
+package dashboard
