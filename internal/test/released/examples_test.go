@@ -51,7 +51,7 @@ func TestOldGeneratedCode(t *testing.T) {
 }
 
 // TestExamplesAfterUpgrade generates the code of the newest release's examples again, and runs the tests of those from which its manual
-// shows excerpts. The part "releases" also runs the examples that are in the pages themselves: see Manual.
+// shows excerpts. The slice "releases-programs" also runs the examples that are in the pages themselves: see Manual.
 func TestExamplesAfterUpgrade(t *testing.T) {
 	thorough.Only(t, "it compiles the generators")
 	f := examplesOf(t, Newest(t))

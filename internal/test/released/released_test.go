@@ -71,7 +71,7 @@ git ls-files link metadata state | sed -n 's|/go.mod$||p'`))
 	}
 }
 
-// TestRelease runs .ci/release in a small repository. A script takes the place of the program that writes the stored data.
+// TestRelease runs .ci/release in a small repository. Scripts take the places of .ci/due, and of the program that writes the stored data.
 func TestRelease(t *testing.T) {
 	f := usermodule.New(t)
 	f.Set("CHECKOUT", usermodule.Checkout(t))
@@ -84,6 +84,8 @@ func TestRelease(t *testing.T) {
 	f.Run(`chmod +x bin/go
 mkdir -p internal/protocol metadata/zk
 cp "$CHECKOUT/.ci/release" .ci
+printf '#!/bin/sh\necho $DUE\n' >.ci/due
+chmod +x .ci/due
 cp "$CHECKOUT"/internal/protocol/*.go internal/protocol
 git init -q
 commit() { git add -A && git -c user.name=test -c user.email=test@example.com commit -q -m change; }
@@ -112,6 +114,7 @@ commit`)
 	check(".ci/release", "the tag v0.0.2 has the commit", "v0.0.2=3 ")
 	check("git tag -d v0.0.2 && .ci/release -tags", "", earlier)
 	check(".ci/release -tags", "", earlier)
+	check("DUE=memory .ci/release", "these slices of the checks are due: memory", earlier)
 	check(".ci/release", "", all)
 	f.Run(fmt.Sprintf(`grep -x "%s $(git rev-parse --short=7 HEAD) %d" .ci/released && grep '%[1]s$' written`, own, protocol.Own))
 	check(".ci/release", "commit or remove your changes", all)
