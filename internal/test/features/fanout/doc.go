@@ -1,2 +1,0 @@
-// Package fanout tests messages to many actors, and many timers that are due at one time.
-package fanout
