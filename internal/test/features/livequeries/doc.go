@@ -1,2 +1,0 @@
-// Package livequeries tests watches, in clusters with fake time. It contains only tests.
-package livequeries
