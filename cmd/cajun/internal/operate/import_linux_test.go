@@ -13,7 +13,7 @@ import (
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 )
 
-// This file lets "cajun import" come to its question. Package internal/test/features/imports runs it against real nodes.
+// This file lets "cajun import" come to its question. Package internal/test/features/bulk runs it against real nodes.
 
 func (*counting) PrepareImport(context.Context, *adminv1.PrepareImportRequest) (*adminv1.PrepareImportResponse, error) {
 	set := new(descriptorpb.FileDescriptorSet)

@@ -1,2 +1,0 @@
-// Package imports tests imports from their files to the actors, through package bulk. It contains only tests.
-package imports
