@@ -20,7 +20,7 @@ import (
 )
 
 // BenchmarkEcho measures request and response over loopback. It compares this link with plain TCP with the same
-// batches, which is the limit. internal/test/features/grpclink has the same benchmark with one grpc-go request per call. Both
+// batches, which is the limit. BenchmarkGRPCEcho in internal/test/features/nodes makes one grpc-go request per call. Both
 // ends share the process, so only the ratios are meaningful.
 func BenchmarkEcho(b *testing.B) {
 	secure := mutualTLS(b)
