@@ -83,7 +83,7 @@ func (m model) explore(enough string) (found map[string][]string, states int) {
 }
 
 func (m model) hasMember(s modelState) bool {
-	for i, n := range s.nodes[:m.world.nodes] {
+	for i, n := range s.nodes[:m.bounds.nodes] {
 		if n.stage != isGone && !n.suspended && s.member[i] {
 			return true
 		}
@@ -91,17 +91,17 @@ func (m model) hasMember(s modelState) bool {
 	return false
 }
 
-// These worlds together contain every fault.
+// These bounds together allow every fault.
 var (
-	movesAndCrashes = world{nodes: 3, moves: 2, crashes: 1}
-	lostAnswers     = world{nodes: 2, moves: 2, crashes: 1, lostAnswers: 1, lostSeals: 1}
-	removals        = world{nodes: 2, moves: 2, crashes: 1, removals: 1, lostAnswers: 1}
-	suspensions     = world{nodes: 2, moves: 2, crashes: 1, suspensions: 2, removals: 1}
-	restorations    = world{nodes: 2, moves: 1, crashes: 1, restorations: 2}
+	movesAndCrashes = bounds{nodes: 3, moves: 2, crashes: 1}
+	lostAnswers     = bounds{nodes: 2, moves: 2, crashes: 1, lostAnswers: 1, lostSeals: 1}
+	removals        = bounds{nodes: 2, moves: 2, crashes: 1, removals: 1, lostAnswers: 1}
+	suspensions     = bounds{nodes: 2, moves: 2, crashes: 1, suspensions: 2, removals: 1}
+	restorations    = bounds{nodes: 2, moves: 1, crashes: 1, restorations: 2}
 )
 
 func TestModelProtocolHolds(t *testing.T) {
-	for name, w := range map[string]world{
+	for name, w := range map[string]bounds{
 		"moves and crashes": movesAndCrashes,
 		"lost answers":      lostAnswers,
 		"removals":          removals,
@@ -128,7 +128,7 @@ func TestModelEverySentenceIsNeeded(t *testing.T) {
 	for _, tc := range []struct {
 		name    string
 		without protocolRule
-		world   world
+		bounds  bounds
 		want    string
 	}{
 		{"a claim compares the record", claimComparesRecord, movesAndCrashes, "a stale read"},
@@ -144,7 +144,7 @@ func TestModelEverySentenceIsNeeded(t *testing.T) {
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
-			found, states := model{tc.without, tc.world}.explore(tc.want)
+			found, states := model{tc.without, tc.bounds}.explore(tc.want)
 			trace, ok := found[tc.want]
 			if !ok {
 				t.Fatalf("without it, %d states show no %q, but %v", states, tc.want, found)
@@ -173,7 +173,7 @@ func TestModelClaimsAsTheManagerDoes(t *testing.T) {
 			records = append(records, modelRecord{owner, 1, Draining, target}, modelRecord{owner, 1, Released, target})
 		}
 	}
-	m := model{allRules, world{nodes: maxNodes}}
+	m := model{allRules, bounds{nodes: maxNodes}}
 	for _, rec := range records {
 		for members := range 1 << maxNodes {
 			s := m.start()

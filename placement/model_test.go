@@ -23,8 +23,8 @@ const (
 	resumeNeedsMemberKey
 )
 
-// world limits how often the environment may do what.
-type world struct {
+// bounds limit how often the environment may do what.
+type bounds struct {
 	nodes                                                                       int
 	moves, crashes, removals, suspensions, lostAnswers, lostSeals, restorations int8
 }
@@ -83,7 +83,7 @@ type modelState struct {
 	nodes         [maxNodes]modelNode
 	backup        modelRecord
 	hasBackup     bool
-	left          world
+	left          bounds
 }
 
 // transition is one possible event.
@@ -100,13 +100,13 @@ type transition struct {
 // model runs the protocol without one of its rules.
 type model struct {
 	without protocolRule
-	world   world
+	bounds  bounds
 }
 
 func (m model) start() modelState {
-	s := modelState{rec: modelRecord{owner: nobody, target: nobody}, left: m.world}
+	s := modelState{rec: modelRecord{owner: nobody, target: nobody}, left: m.bounds}
 	s.fence.owner = nobody
-	for i := range m.world.nodes {
+	for i := range m.bounds.nodes {
 		s.member[i], s.lease[i] = true, true
 	}
 	return s
@@ -158,7 +158,7 @@ func (m model) mayClaim(s modelState, i int) bool {
 // next returns all events that are possible in a state.
 func (m model) next(s modelState) []transition {
 	var all []transition
-	for i := range m.world.nodes {
+	for i := range m.bounds.nodes {
 		n := s.nodes[i]
 		switch {
 		case n.stage == isGone:
@@ -330,10 +330,10 @@ func (m model) faults(s modelState, i int) []transition {
 		t.left.suspensions--
 		add(t, false, "n%d is suspended", i)
 	}
-	// If the world has suspensions, only suspended nodes are removed. The removal of a node that still answers is part
-	// of another world, in which stale reads are expected.
+	// If the bounds allow suspensions, only suspended nodes are removed. The removal of a node that still answers is part
+	// of other bounds, with which stale reads are expected.
 	n = s.nodes[i]
-	if s.left.removals > 0 && s.member[i] && (n.suspended || m.world.suspensions == 0) && n.stage != isGone {
+	if s.left.removals > 0 && s.member[i] && (n.suspended || m.bounds.suspensions == 0) && n.stage != isGone {
 		t := s
 		t.member[i] = false
 		t.left.removals--
@@ -345,7 +345,7 @@ func (m model) faults(s modelState, i int) []transition {
 		add(t, true, "n%d's lease ends", i)
 	}
 	if s.left.moves > 0 && s.rec.owner == int8(i) && s.rec.phase == Open && s.member[i] {
-		for j := range m.world.nodes {
+		for j := range m.bounds.nodes {
 			if j != i && s.member[j] {
 				t := s
 				t.rec.phase, t.rec.target = Draining, int8(j)
@@ -360,7 +360,7 @@ func (m model) faults(s modelState, i int) []transition {
 // wrong describes what is forbidden about a state, or returns "".
 func (m model) wrong(s modelState) string {
 	committers := 0
-	for i, n := range s.nodes[:m.world.nodes] {
+	for i, n := range s.nodes[:m.bounds.nodes] {
 		if m.mayCommit(s, i) {
 			committers++
 		}
@@ -368,7 +368,7 @@ func (m model) wrong(s modelState) string {
 			continue
 		}
 		// Stale reads are allowed after the removal of a node that answers, and after a restore under running nodes.
-		expected := m.world.restorations > 0 || (m.world.removals > 0 && m.world.suspensions == 0)
+		expected := m.bounds.restorations > 0 || (m.bounds.removals > 0 && m.bounds.suspensions == 0)
 		if n.version < s.version && !expected {
 			return "a stale read"
 		}

@@ -217,7 +217,7 @@ func prepareSimulation(t *testing.T) {
 
 // simulate runs a scenario. Times are in milliseconds. Counts are percent of the calls with that name, but the total is a number of calls.
 func simulate(t *testing.T, s scenario, cores int, seed uint64) map[string]float64 {
-	w := &world{cores: cores, scale: math.Sqrt(float64(cores) / 2), random: rand.New(rand.NewPCG(seed, 0))}
+	w := &simulation{cores: cores, scale: math.Sqrt(float64(cores) / 2), random: rand.New(rand.NewPCG(seed, 0))}
 	bubble.Test(t, func(t *testing.T) {
 		s(w)
 		w.run(t.Context())

@@ -20,8 +20,8 @@ const (
 	timeSlice = 10 * ms
 )
 
-// A world has nodes with the same number of cores, and one state store. Its times count from its start.
-type world struct {
+// A simulation has nodes with the same number of cores, and one state store. Its times count from its start.
+type simulation struct {
 	cores int
 	// scale multiplies loads and capacities that do not follow from the cores.
 	scale  float64
@@ -49,18 +49,18 @@ func (e *events) Swap(i, j int)      { (*e)[i], (*e)[j] = (*e)[j], (*e)[i] }
 func (e *events) Push(any)           {}
 func (e *events) Pop() any           { return nil }
 
-func (w *world) after(d time.Duration, run func()) {
+func (w *simulation) after(d time.Duration, run func()) {
 	w.events = append(w.events, event{w.now + d, run})
 	heap.Push(&w.events, nil)
 }
 
 // about returns a random time between three and five quarters of d.
-func (w *world) about(d time.Duration) time.Duration {
+func (w *simulation) about(d time.Duration) time.Duration {
 	return time.Duration(float64(d) * (0.75 + w.random.Float64()/2))
 }
 
 // run returns when no event is left.
-func (w *world) run(ctx context.Context) {
+func (w *simulation) run(ctx context.Context) {
 	for clock := w.now; len(w.events) > 0; {
 		heap.Pop(&w.events)
 		e := w.events[len(w.events)-1]
@@ -78,7 +78,7 @@ func (w *world) run(ctx context.Context) {
 
 // A node runs its goroutines in the order in which they ask for a core. It implements Processors.
 type node struct {
-	*world
+	*simulation
 	gate           *Gate
 	lanes          map[string]*Lane
 	commits, loads delay.Meter
@@ -93,9 +93,9 @@ type node struct {
 	writing int
 }
 
-func (w *world) node(i int) *node {
+func (w *simulation) node(i int) *node {
 	for len(w.nodes) <= i {
-		n := &node{world: w, lanes: make(map[string]*Lane)}
+		n := &node{simulation: w, lanes: make(map[string]*Lane)}
 		n.gate = NewGate(Config{Processors: n, Commits: []*delay.Meter{&n.commits}, Loads: []*delay.Meter{&n.loads}})
 		n.lanes["query"] = n.gate.NewQueryLane("", "query")
 		w.nodes = append(w.nodes, n)
@@ -236,7 +236,7 @@ type flow struct {
 	lastRefusal time.Duration
 }
 
-func (w *world) add(f flow) {
+func (w *simulation) add(f flow) {
 	n := w.node(f.node)
 	if f.lane == "" {
 		f.lane = f.name
@@ -430,7 +430,7 @@ func calls(actors int, does step) step {
 // callsNode is a call of the transaction to another node.
 func callsNode(i int, does step) step {
 	return func(c *call, next func()) {
-		there := &call{node: c.world.node(i), Entry: c.Entry}
+		there := &call{node: c.simulation.node(i), Entry: c.Entry}
 		c.Calls(1)
 		there.wake(func() {
 			does(there, func() {

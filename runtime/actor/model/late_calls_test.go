@@ -13,10 +13,10 @@ import (
 // stepper finds the events that are possible in the state w.
 type stepper struct {
 	*lateModel
-	w       *world
-	u       world
+	w       *lateState
+	u       lateState
 	tracing bool
-	out     func(event string, u *world, isFault bool)
+	out     func(event string, u *lateState, isFault bool)
 }
 
 // label describes an event. In text, {T} is the transaction of a run, {call} is its call, and {n} is an actor or a node.
@@ -26,12 +26,12 @@ type label struct {
 }
 
 // step adds an event of the protocol.
-func (g *stepper) step(l label, do func(u *world)) { g.add(l, false, do) }
+func (g *stepper) step(l label, do func(u *lateState)) { g.add(l, false, do) }
 
 // fault adds an event that may happen, and that no transaction may need to end.
-func (g *stepper) fault(l label, do func(u *world)) { g.add(l, true, do) }
+func (g *stepper) fault(l label, do func(u *lateState)) { g.add(l, true, do) }
 
-func (g *stepper) add(l label, isFault bool, do func(u *world)) {
+func (g *stepper) add(l label, isFault bool, do func(u *lateState)) {
 	g.u = *g.w
 	do(&g.u)
 	g.sweep(&g.u)
@@ -50,7 +50,7 @@ func (g *stepper) add(l label, isFault bool, do func(u *world)) {
 }
 
 // next calls out for each event that is possible in a state.
-func (g *stepper) next(w *world, tracing bool, out func(string, *world, bool)) {
+func (g *stepper) next(w *lateState, tracing bool, out func(string, *lateState, bool)) {
 	g.w = w
 	g.tracing = tracing
 	g.out = out
@@ -97,7 +97,7 @@ func (g *stepper) begins(t int) {
 		(a >= 0 && w.cells[a].run+w.cells[a].lock.run > 0) {
 		return
 	}
-	g.step(label{"{T} begins", r, 0, 0}, func(u *world) {
+	g.step(label{"{T} begins", r, 0, 0}, func(u *lateState) {
 		x := &u.runs[r]
 		*x = run{phase: running, lockReads: u.repeated.has(t), isLater: o.phase != idle, before: u.answered}
 		u.runs[other].isLater = false
@@ -129,7 +129,7 @@ func (m *lateModel) placeOf(r, caller int, place, n uint8) uint8 {
 }
 
 // beginHandler lets a handler make its first call, or start its goroutines.
-func (m *lateModel) beginHandler(u *world, r, c int) {
+func (m *lateModel) beginHandler(u *lateState, r, c int) {
 	at := m.site(r, c)
 	if !at.hasGoroutines {
 		m.send(u, r, c, at.first)
@@ -141,7 +141,7 @@ func (m *lateModel) beginHandler(u *world, r, c int) {
 }
 
 // goOn lets the caller of c go on after the end of this call.
-func (m *lateModel) goOn(u *world, r, c int) {
+func (m *lateModel) goOn(u *lateState, r, c int) {
 	at := m.site(r, c)
 	from := &u.runs[r].frames[at.caller]
 	from.awaits.remove(c)
@@ -155,7 +155,7 @@ func (m *lateModel) goOn(u *world, r, c int) {
 }
 
 // send lets the handler of a call make the call c, unless c is 0. It follows Scope.Next and Scope.GoesTo.
-func (m *lateModel) send(u *world, r, caller, c int) {
+func (m *lateModel) send(u *lateState, r, caller, c int) {
 	if c == 0 {
 		return
 	}
@@ -188,7 +188,7 @@ func (g *stepper) arrives(r, c int) {
 		return
 	}
 	if x.heard.has(g.node(a)) || (e.lock.place > f.place && g.has(earlierIsRefused)) {
-		g.step(label{"{call} is refused", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
+		g.step(label{"{call} is refused", r, c, 0}, func(u *lateState) { g.interrupt(u, r, c) })
 		return
 	}
 	switch p := f.view[a]; {
@@ -215,7 +215,7 @@ func (g *stepper) joins(r, c int, isStorer bool) {
 	if isStorer {
 		text = "{call} arrives, and its node becomes the storer"
 	}
-	g.step(label{text, r, c, 0}, func(u *world) {
+	g.step(label{text, r, c, 0}, func(u *lateState) {
 		e := &u.cells[at.actor]
 		f := &u.runs[r].frames[c]
 		if e.lock.run > 0 {
@@ -264,7 +264,7 @@ func (g *stepper) returns(r, c int) {
 	f := &g.w.runs[r].frames[c]
 	e := &g.w.cells[at.actor]
 	if f.spoiled {
-		g.step(label{"{call} has seen a change that is undone", r, c, 0}, func(u *world) { g.interrupt(u, r, c) })
+		g.step(label{"{call} has seen a change that is undone", r, c, 0}, func(u *lateState) { g.interrupt(u, r, c) })
 		return
 	}
 	isAtStorer := at.change != 0 || f.view[at.actor].form == storerPart || (e.lock.isAtStorer && !g.has(readsAreStored))
@@ -274,7 +274,7 @@ func (g *stepper) returns(r, c int) {
 	if g.keeps.has(at.actor) {
 		g.returnsKept(r, c)
 	} else {
-		g.step(label{"{call} returns", r, c, 0}, func(u *world) {
+		g.step(label{"{call} returns", r, c, 0}, func(u *lateState) {
 			g.prepare(u, r, c, at.change)
 			if g.stateless.has(at.actor) && !g.has(undeclaredCallsJoin) {
 				g.commitAlone(u, r, c)
@@ -283,7 +283,7 @@ func (g *stepper) returns(r, c int) {
 		})
 	}
 	if g.w.faults > 0 && at.first > 0 && !f.late {
-		g.fault(label{"{call} RETURNS AN ERROR, and its caller goes on", r, c, 0}, func(u *world) {
+		g.fault(label{"{call} RETURNS AN ERROR, and its caller goes on", r, c, 0}, func(u *lateState) {
 			u.faults--
 			g.prepare(u, r, c, 0)
 			if g.has(passedErrorsUndo) || !g.hasGotKept(r, c) {
@@ -296,7 +296,7 @@ func (g *stepper) returns(r, c int) {
 }
 
 // dropChanges leaves only what a call has read in its view. It follows View.Reads.
-func (m *lateModel) dropChanges(u *world, r, c int) {
+func (m *lateModel) dropChanges(u *lateState, r, c int) {
 	for a, known := range u.runs[r].frames[m.site(r, c).caller].view {
 		p := &u.runs[r].frames[c].view[a]
 		p.chain = known.chain
@@ -309,14 +309,14 @@ func (m *lateModel) dropChanges(u *world, r, c int) {
 }
 
 // tellFailure notes for the checks that the caller takes the changes of a call for undone.
-func (m *lateModel) tellFailure(u *world, r, c int) {
+func (m *lateModel) tellFailure(u *lateState, r, c int) {
 	for a, known := range u.runs[r].frames[m.site(r, c).caller].view {
 		u.runs[r].frames[c].view[a].own = known.own
 	}
 }
 
 // prepare adds the actor of a call to the view of its handler. It locks an actor that the handler has changed.
-func (m *lateModel) prepare(u *world, r, c int, change value) {
+func (m *lateModel) prepare(u *lateState, r, c int, change value) {
 	x := &u.runs[r]
 	a := m.site(r, c).actor
 	f := &x.frames[c]
@@ -369,7 +369,7 @@ func (m *lateModel) observe(p *part, r, a int, v, change value) {
 }
 
 // reply ends a call. A caller that still waits takes over its view, and goes on.
-func (m *lateModel) reply(u *world, r, c int) {
+func (m *lateModel) reply(u *lateState, r, c int) {
 	if m.mustRunAlone(u, r, c) {
 		m.repeatAlone(u, r, c)
 		return
@@ -397,7 +397,7 @@ func (m *lateModel) reply(u *world, r, c int) {
 }
 
 // drop removes a call, and cancels the calls that it waits for.
-func (m *lateModel) drop(u *world, r, c int) {
+func (m *lateModel) drop(u *lateState, r, c int) {
 	f := &u.runs[r].frames[c]
 	for inner := c + 1; f.awaits >= only(inner); inner++ {
 		if f.awaits.has(inner) {
@@ -411,7 +411,7 @@ func (m *lateModel) drop(u *world, r, c int) {
 }
 
 // top returns the outermost handler that waits for a call: the root, or that of a call which was given up.
-func (m *lateModel) top(w *world, r, c int) int {
+func (m *lateModel) top(w *lateState, r, c int) int {
 	for c > 0 && !w.runs[r].frames[c].late {
 		c = m.site(r, c).caller
 	}
@@ -419,11 +419,11 @@ func (m *lateModel) top(w *world, r, c int) int {
 }
 
 // isLate reports whether the root does not wait for a call any more.
-func (m *lateModel) isLate(w *world, r, c int) bool { return m.top(w, r, c) > 0 }
+func (m *lateModel) isLate(w *lateState, r, c int) bool { return m.top(w, r, c) > 0 }
 
 // interrupt ends a call with the answer that its transaction has to run again. The callers that wait for it end, too, up to
 // one that is made again alone.
-func (m *lateModel) interrupt(u *world, r, c int) {
+func (m *lateModel) interrupt(u *lateState, r, c int) {
 	for top := m.top(u, r, c); c != top; c = m.site(r, c).caller {
 		if m.mustRunAlone(u, r, c) {
 			m.repeatAlone(u, r, c)
@@ -444,12 +444,12 @@ func (g *stepper) disturbs(r, c int) {
 	case f.phase == idle:
 	case c == 0:
 		if g.w.faults > 0 && at.first > 0 {
-			g.fault(label{"{T} FAILS, and runs again", r, 0, 0}, func(u *world) { u.faults--; g.interrupt(u, r, 0) })
+			g.fault(label{"{T} FAILS, and runs again", r, 0, 0}, func(u *lateState) { u.faults--; g.interrupt(u, r, 0) })
 		}
 	case f.late:
-		g.fault(label{"{call} is lost or cancelled", r, c, 0}, func(u *world) { g.drop(u, r, c) })
+		g.fault(label{"{call} is lost or cancelled", r, c, 0}, func(u *lateState) { g.drop(u, r, c) })
 	case g.w.timeouts > 0:
-		g.fault(label{"{call} IS GIVEN UP, and its caller goes on", r, c, 0}, func(u *world) {
+		g.fault(label{"{call} IS GIVEN UP, and its caller goes on", r, c, 0}, func(u *lateState) {
 			u.timeouts--
 			u.runs[r].frames[c].late = true
 			g.goOn(u, r, c)

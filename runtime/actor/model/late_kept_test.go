@@ -10,7 +10,7 @@ func (g *stepper) returnsKept(r, c int) {
 	at := g.site(r, c)
 	hasOldCaller := g.old.has(g.node(g.site(r, at.caller).actor))
 	if hasOldCaller && g.has(oldCallersGetNoKeep) {
-		g.step(label{"{call} may not keep its changes, and fails", r, c, 0}, func(u *world) {
+		g.step(label{"{call} may not keep its changes, and fails", r, c, 0}, func(u *lateState) {
 			g.prepare(u, r, c, 0)
 			g.dropChanges(u, r, c)
 			g.tellFailure(u, r, c)
@@ -19,7 +19,7 @@ func (g *stepper) returnsKept(r, c int) {
 		return
 	}
 
-	g.step(label{"{call} returns an error, and keeps its changes", r, c, 0}, func(u *world) {
+	g.step(label{"{call} returns an error, and keeps its changes", r, c, 0}, func(u *lateState) {
 		g.prepare(u, r, c, at.change)
 		if !g.has(keptChangesJoin) {
 			g.dropChanges(u, r, c)

@@ -195,8 +195,8 @@ type outcome struct {
 	before       set
 }
 
-// world is a state of the second model.
-type world struct {
+// lateState is a state of the second model.
+type lateState struct {
 	cells    [actors]cell
 	runs     [runs]run
 	outcomes [transactions]outcome
@@ -299,7 +299,7 @@ const (
 )
 
 // wrong returns a description of an invalid state, or "".
-func (m *lateModel) wrong(w *world) string {
+func (m *lateModel) wrong(w *lateState) string {
 	for a := range actors {
 		e := &w.cells[a]
 		if e.record.value&doubled != 0 {
@@ -344,7 +344,7 @@ func (m *lateModel) authors(v value, a int) (s set) {
 }
 
 // isSerializable reports whether the answered transactions have an order in which each one sees those before it.
-func (m *lateModel) isSerializable(w *world) bool {
+func (m *lateModel) isSerializable(w *lateState) bool {
 	var after [transactions]set
 	for t := range m.trees {
 		o := &w.outcomes[t]
@@ -369,7 +369,7 @@ func (m *lateModel) isSerializable(w *world) bool {
 }
 
 // isComplete reports whether all transactions are answered, and no call or lock is left.
-func (m *lateModel) isComplete(w *world) bool {
+func (m *lateModel) isComplete(w *lateState) bool {
 	return w.answered == only(len(m.trees))-1 && w.runs == [runs]run{}
 }
 
@@ -377,6 +377,6 @@ func (m *lateModel) isComplete(w *world) bool {
 func (m lateModel) explore(max int) (problem string, trace []string, states int) {
 	m.parseTrees()
 	g := &stepper{lateModel: &m}
-	return space[world]{first: world{timeouts: m.timeouts, faults: m.faults}, next: g.next, wrong: m.wrong,
+	return space[lateState]{first: lateState{timeouts: m.timeouts, faults: m.faults}, next: g.next, wrong: m.wrong,
 		isComplete: m.isComplete}.explore(max)
 }

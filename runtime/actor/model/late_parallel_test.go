@@ -20,8 +20,8 @@ func (g *stepper) admitsCalls(r, caller int) {
 		if !from.waiting.has(c) || g.hasCallsBelow(r, c) {
 			continue
 		}
-		begin := func(overlaps bool) func(*world) {
-			return func(u *world) {
+		begin := func(overlaps bool) func(*lateState) {
+			return func(u *lateState) {
 				from := &u.runs[r].frames[caller]
 				from.overlaps = overlaps
 				from.waiting.remove(c)
@@ -61,7 +61,7 @@ func (g *stepper) mayOverlap(r, c int) bool {
 
 // mustRunAlone reports whether the caller drops the result of a call, because it has overlapped, and its handler has called an actor.
 // It follows Scope.MustRunAlone.
-func (m *lateModel) mustRunAlone(w *world, r, c int) bool {
+func (m *lateModel) mustRunAlone(w *lateState, r, c int) bool {
 	at := m.site(r, c)
 	f := &w.runs[r].frames[c]
 	isStopped := f.isParallel && m.has(parallelCallsNobody)
@@ -69,7 +69,7 @@ func (m *lateModel) mustRunAlone(w *world, r, c int) bool {
 }
 
 // repeatAlone ends a call like one that is given up, and lets it wait again.
-func (m *lateModel) repeatAlone(u *world, r, c int) {
+func (m *lateModel) repeatAlone(u *lateState, r, c int) {
 	m.drop(u, r, c)
 	m.goOn(u, r, c)
 	from := &u.runs[r].frames[m.site(r, c).caller]

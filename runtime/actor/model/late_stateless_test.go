@@ -17,7 +17,7 @@ func (m *lateModel) storesMessage(e *cell, p *part, change value) bool {
 }
 
 // commitAlone stores what the calls of a handler have changed, as if the handler had a transaction of its own.
-func (m *lateModel) commitAlone(u *world, r, c int) {
+func (m *lateModel) commitAlone(u *lateState, r, c int) {
 	for a, known := range u.runs[r].frames[m.site(r, c).caller].view {
 		p := &u.runs[r].frames[c].view[a]
 		if change := p.chain &^ known.chain; change != 0 {

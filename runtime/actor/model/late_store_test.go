@@ -15,15 +15,15 @@ func (g *stepper) rootReturns(r int) {
 	case at.actor < 0:
 		g.functionReturns(r)
 	case f.spoiled:
-		g.step(label{"{T} has seen a change that is undone", r, 0, 0}, func(u *world) { g.interrupt(u, r, 0) })
+		g.step(label{"{T} has seen a change that is undone", r, 0, 0}, func(u *lateState) { g.interrupt(u, r, 0) })
 	case storer < 0:
-		g.step(label{"{T} returns, and is staged at actor {n}", r, 0, at.actor}, func(u *world) {
+		g.step(label{"{T} returns, and is staged at actor {n}", r, 0, at.actor}, func(u *lateState) {
 			g.prepare(u, r, 0, at.change)
 			g.askToStore(u, r, at.actor)
 			g.stage(u, r)
 		})
 	case g.w.cells[at.actor].staged == 0: // see handToStorer
-		g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *world) {
+		g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *lateState) {
 			u.runs[r].frames[0].local = false
 			g.prepare(u, r, 0, at.change)
 			u.cells[at.actor].lock.run = uint8(r + 1)
@@ -47,7 +47,7 @@ func (g *stepper) functionReturns(r int) {
 	}
 	onlyReads := storer < 0
 	if onlyReads && parts <= 1 {
-		g.step(label{"{T} returns, and is answered without a commit", r, 0, 0}, func(u *world) {
+		g.step(label{"{T} returns, and is answered without a commit", r, 0, 0}, func(u *lateState) {
 			g.askToStore(u, r, 0)
 			g.decide(u, r, programs, true)
 		})
@@ -56,7 +56,7 @@ func (g *stepper) functionReturns(r int) {
 	if onlyReads {
 		storer = f.lists(sentPart)
 	}
-	g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *world) {
+	g.step(label{"{T} returns, and asks actor {n} to store it", r, 0, storer}, func(u *lateState) {
 		g.askToStore(u, r, storer)
 		if onlyReads && !g.has(readersKeepLocks) {
 			u.runs[r].heard |= u.runs[r].called
@@ -65,7 +65,7 @@ func (g *stepper) functionReturns(r int) {
 }
 
 // askToStore ends the root's handler, and keeps its view for the actor that stores the transaction.
-func (m *lateModel) askToStore(u *world, r, storer int) {
+func (m *lateModel) askToStore(u *lateState, r, storer int) {
 	x := &u.runs[r]
 	view := x.frames[0].view
 	m.drop(u, r, 0)
@@ -95,17 +95,17 @@ func (g *stepper) ends(r int) {
 			return // the first run of the group has these events
 		}
 		if g.w.accepts(group) {
-			g.step(label{"the group of {T} is stored", r, 0, 0}, func(u *world) { g.commit(u, group) })
+			g.step(label{"the group of {T} is stored", r, 0, 0}, func(u *lateState) { g.commit(u, group) })
 		} else {
-			g.step(label{"the store refuses the group of {T}", r, 0, 0}, func(u *world) { g.refuse(u, group) })
+			g.step(label{"the store refuses the group of {T}", r, 0, 0}, func(u *lateState) { g.refuse(u, group) })
 		}
 		if g.w.faults > 0 {
-			g.fault(label{"THE WRITE of the group of {T} IS LOST", r, 0, 0}, func(u *world) { u.faults--; g.refuse(u, group) })
+			g.fault(label{"THE WRITE of the group of {T} IS LOST", r, 0, 0}, func(u *lateState) { u.faults--; g.refuse(u, group) })
 		}
 	case decided:
 		for n := range programs + 1 {
 			if x.called.has(n) {
-				g.step(label{"node {n} hears the decision about {T}", r, 0, n}, func(u *world) { u.runs[r].heard.add(n) })
+				g.step(label{"node {n} hears the decision about {T}", r, 0, n}, func(u *lateState) { u.runs[r].heard.add(n) })
 			}
 		}
 	}
@@ -124,7 +124,7 @@ func (g *stepper) requestArrives(r int) {
 	if !e.admits(r) || (!isStorer && e.staged != 0) {
 		return
 	}
-	g.step(label{"the request to store {T} arrives at actor {n}", r, 0, a}, func(u *world) {
+	g.step(label{"the request to store {T} arrives at actor {n}", r, 0, a}, func(u *lateState) {
 		e := &u.cells[a]
 		view := &u.runs[r].frames[0].view
 		if !g.restore(e, own, false) {
@@ -142,7 +142,7 @@ func (g *stepper) requestArrives(r int) {
 }
 
 // stage stages the local parts of a run, and frees their actors. It follows Participant.Stage.
-func (m *lateModel) stage(u *world, r int) {
+func (m *lateModel) stage(u *lateState, r int) {
 	x := &u.runs[r]
 	view := &x.frames[0].view
 	for a, p := range view {
@@ -175,7 +175,7 @@ func (m *lateModel) stage(u *world, r int) {
 }
 
 // group returns the runs that are stored together with a staged one.
-func (w *world) group(r int) set {
+func (w *lateState) group(r int) set {
 	group := only(r)
 	for range actors {
 		for a := range actors {
@@ -188,7 +188,7 @@ func (w *world) group(r int) set {
 }
 
 // writes reports whether a group changes an actor that belongs to it. The actor that stores a transaction stores its reply.
-func (w *world) writes(group set, a int) bool {
+func (w *lateState) writes(group set, a int) bool {
 	e := &w.cells[a]
 	for r := range runs {
 		if group.has(r) && e.staged.has(r) && (int(w.runs[r].storer) == a || e.value != e.record.value) {
@@ -200,7 +200,7 @@ func (w *world) writes(group set, a int) bool {
 
 // accepts reports whether all versions in the write of a group are current, and whether the write has each changed actor
 // once. It follows Flush.addOthers.
-func (w *world) accepts(group set) bool {
+func (w *lateState) accepts(group set) bool {
 	for a := range actors {
 		e := &w.cells[a]
 		isMember := e.staged.meets(group)
@@ -228,7 +228,7 @@ func (w *world) accepts(group set) bool {
 }
 
 // commit stores a group, and answers its transactions.
-func (m *lateModel) commit(u *world, group set) {
+func (m *lateModel) commit(u *lateState, group set) {
 	for a := range actors {
 		e := &u.cells[a]
 		if u.writes(group, a) {
@@ -250,7 +250,7 @@ func (m *lateModel) commit(u *world, group set) {
 }
 
 // refuse undoes a group. Its actors are loaded again, and its transactions run again.
-func (m *lateModel) refuse(u *world, group set) {
+func (m *lateModel) refuse(u *lateState, group set) {
 	for a := range actors {
 		if e := &u.cells[a]; e.staged.meets(group) {
 			e.value = e.record.value
@@ -271,7 +271,7 @@ func (m *lateModel) refuse(u *world, group set) {
 }
 
 // decide ends a run on the node n, and sends the decision to the other nodes that it has called.
-func (m *lateModel) decide(u *world, r, n int, stored bool) {
+func (m *lateModel) decide(u *lateState, r, n int, stored bool) {
 	x := &u.runs[r]
 	t := r / 2
 	view := x.frames[0].view
@@ -323,7 +323,7 @@ func (m *lateModel) unlock(e *cell, x *run, a int) {
 }
 
 // sweep ends the locks that have their decision, unless a handler runs. Then it forgets what has no effect any more.
-func (m *lateModel) sweep(u *world) {
+func (m *lateModel) sweep(u *lateState) {
 	var locked [runs]set
 	for a := range actors {
 		e := &u.cells[a]

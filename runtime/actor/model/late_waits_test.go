@@ -9,7 +9,7 @@ func (g *stepper) wounds(r int, place uint8, a int) {
 	e := &g.w.cells[a]
 	if holder := int(e.lock.run) - 1; holder >= 0 && r/2 < holder/2 && g.w.runs[holder].phase == running && g.has(olderWounds) {
 		g.step(label{"{T} has locked actor {n}, which an older one needs, and runs again", holder, 0, a},
-			func(u *world) { g.interrupt(u, holder, 0) })
+			func(u *lateState) { g.interrupt(u, holder, 0) })
 	}
 	holder := int(e.run) - 1
 	call := int(e.call)
@@ -20,7 +20,7 @@ func (g *stepper) wounds(r int, place uint8, a int) {
 	case holder == r && g.w.runs[r].frames[call].place < place && g.has(laterCallInterrupts),
 		holder == r^1 && g.w.runs[r].isLater && g.has(laterRunInterrupts),
 		r/2 < holder/2 && g.has(olderWounds):
-		g.step(label{"{call} is in the way, and is interrupted", holder, call, 0}, func(u *world) { g.interrupt(u, holder, call) })
+		g.step(label{"{call} is in the way, and is interrupted", holder, call, 0}, func(u *lateState) { g.interrupt(u, holder, call) })
 	}
 }
 
@@ -32,21 +32,21 @@ func (g *stepper) inquires(a int) {
 	if r < 0 || g.w.runs[r].heard.has(n) {
 		return
 	}
-	doubt := func(u *world) { u.runs[r].heard.add(n); u.runs[r].doubts.add(n) }
+	doubt := func(u *lateState) { u.runs[r].heard.add(n); u.runs[r].doubts.add(n) }
 	switch x := &g.w.runs[r]; {
 	case x.phase == decided && !x.called.has(n) && g.has(locksInquire):
 		g.step(label{"actor {n} asks about {T}, which has ended, and finds out the result", r, 0, a}, doubt)
 	case g.w.faults > 0 && n != g.home(r):
 		g.fault(label{"A PARTITION: actor {n} cannot ask about {T}, and gives up its lock", r, 0, a},
-			func(u *world) { u.faults--; doubt(u) })
+			func(u *lateState) { u.faults--; doubt(u) })
 	case g.w.faults > 0 && (x.phase == requested || x.phase == staged): // real nodes do not see all waits at one moment
 		g.fault(label{"A MISTAKE: actor {n} seems to be in a deadlock, and finds out the result of {T}", r, 0, a},
-			func(u *world) { u.faults--; doubt(u) })
+			func(u *lateState) { u.faults--; doubt(u) })
 	}
 }
 
 // awaited returns the actors in whose mailboxes a handler waits, directly or through other handlers.
-func (m *lateModel) awaited(w *world, r, c int) (s set) {
+func (m *lateModel) awaited(w *lateState, r, c int) (s set) {
 	x := &w.runs[r]
 	switch {
 	case c == 0 && x.phase == requested:
@@ -85,11 +85,11 @@ func (g *stepper) followsWait(r, waiter, a, victim, victimCall, hops int) {
 	case holder != r || e.run > 0:
 	case victim >= 0:
 		g.step(label{"{call} is in a deadlock, and is undone", victim, victimCall, 0},
-			func(u *world) { g.interrupt(u, victim, victimCall) })
+			func(u *lateState) { g.interrupt(u, victim, victimCall) })
 		return
 	default:
 		g.step(label{"actor {n} is in a deadlock, and finds out the result of {T}", r, 0, a},
-			func(u *world) { u.cells[a].lock.mustAsk = true })
+			func(u *lateState) { u.cells[a].lock.mustAsk = true })
 		return
 	}
 	if victim < 0 && w.runs[holder].frames[call].phase == handled {

@@ -20,7 +20,7 @@ import (
 // TestActorsGoOn checks that actors take further turns during a commit. Transactions with a common actor share the next
 // commit, and others do not.
 func TestActorsGoOn(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		a := w.actor("a")
 		b := w.actor("b")
 		c := w.actor("c")
@@ -52,7 +52,7 @@ func TestActorsGoOn(t *testing.T) {
 // TestSettleStoresReaders settles an actor that a waiting transaction has only read. Another node may change the actor afterwards,
 // so the reader has to be stored first.
 func TestSettleStoresReaders(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		root := w.actor("a")
 		read := w.actor("b")
 		root.stage("1")
@@ -76,7 +76,7 @@ func TestSettleStoresReaders(t *testing.T) {
 // TestLockedReadIsCompared changes an actor through another node after a transaction has read it under a lock. That happens if
 // the actor has given the lock up.
 func TestLockedReadIsCompared(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		root := w.actor("a")
 		read := w.actor("b")
 		other := w.actor("c")
@@ -110,7 +110,7 @@ func TestLockedReadIsCompared(t *testing.T) {
 
 // TestSlowHandlerDelaysNoFlush checks that a group is flushed soon although an actor is not closed.
 func TestSlowHandlerDelaysNoFlush(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		began := time.Now()
 		result := w.actor("a").stage("1", w.actor("b").becomes("1"))
 		w.next("ab").deliver()
@@ -124,7 +124,7 @@ func TestSlowHandlerDelaysNoFlush(t *testing.T) {
 // TestOutdatedReads checks that a transaction is not staged if an actor has got another turn since its call, or has
 // left memory.
 func TestOutdatedReads(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		a := w.actor("a")
 		b := w.actor("b")
 		c := w.actor("c")
@@ -153,7 +153,7 @@ func TestOutdatedReads(t *testing.T) {
 func TestReadsAreChecked(t *testing.T) {
 	for _, moved := range []string{"", "B", "C"} {
 		t.Run("moved "+moved, func(t *testing.T) {
-			inWorld(t, func(w *world) {
+			withGatedJournal(t, func(w *gatedJournal) {
 				a := w.actor("a")
 				b := w.actor("b")
 				c := w.actor("c")
@@ -188,7 +188,7 @@ func TestReadsAreChecked(t *testing.T) {
 
 // TestRefusedGroup checks a refused commit. The transactions that have seen its changes are undone, too, and no others.
 func TestRefusedGroup(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		a := w.actor("a")
 		b := w.actor("B")
 		c := w.actor("c")
@@ -219,7 +219,7 @@ func TestRefusedGroup(t *testing.T) {
 // TestLoadAfterFlight checks an actor that is undone while an earlier commit of it is on its way. It must not be loaded
 // before the result of this commit is known.
 func TestLoadAfterFlight(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		a := w.actor("A")
 		b := w.actor("b")
 		first := b.stage("1")
@@ -248,7 +248,7 @@ func TestLoadAfterFlight(t *testing.T) {
 
 // TestRepliesWait checks that a reply waits for the changes that it may show, and not for later ones.
 func TestRepliesWait(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		a := w.actor("a")
 		replies := make(chan string, 2)
 		read := func(name string) {
@@ -280,7 +280,7 @@ func TestRepliesWait(t *testing.T) {
 
 // TestLeave checks that an actor leaves memory only after its turns are stored. A transaction that has read it before runs again.
 func TestLeave(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		a := w.actor("a")
 		b := w.actor("b")
 		result := a.stage("1")
@@ -308,7 +308,7 @@ func TestLeave(t *testing.T) {
 func TestLostWrite(t *testing.T) {
 	for _, moves := range []bool{false, true} {
 		t.Run(fmt.Sprint("moves ", moves), func(t *testing.T) {
-			inWorld(t, func(w *world) {
+			withGatedJournal(t, func(w *gatedJournal) {
 				a := w.actor("A")
 				b := w.actor("b")
 				result := a.stage("1", b.becomes("1"))
@@ -344,7 +344,7 @@ func TestLostWrite(t *testing.T) {
 
 // TestFullCommit checks that a transaction waits for the earlier ones if one commit has no room for all.
 func TestFullCommit(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		shop := w.actor("s")
 		most := memstate.New().Limits().Commits
 		stop := make(chan struct{})
@@ -376,7 +376,7 @@ func TestFullCommit(t *testing.T) {
 // TestLostTurnsAreToldFirst checks that an actor is not loaded again before the functions that wait for its lost turns have
 // run. The outbox notes in them which messages the actor may not have sent, and looks for these when the actor is loaded.
 func TestLostTurnsAreToldFirst(t *testing.T) {
-	inWorld(t, func(w *world) {
+	withGatedJournal(t, func(w *gatedJournal) {
 		a := w.actor("a")
 		b := w.actor("b")
 		var told sync.Map

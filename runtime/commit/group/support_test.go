@@ -67,8 +67,8 @@ func (w *write) deliver() { w.decided <- w.apply }
 // lose returns no result, and applies nothing.
 func (w *write) lose() { w.decided <- func() error { return errors.New("no answer") } }
 
-// world has actors whose commits wait for the test.
-type world struct {
+// gatedJournal is a journal whose commits wait for the test.
+type gatedJournal struct {
 	t       *testing.T
 	journal *journal.Journal
 	store   state.Store
@@ -76,11 +76,11 @@ type world struct {
 	flushes sync.WaitGroup
 }
 
-// inWorld runs a test with fake time.
-func inWorld(t *testing.T, test func(w *world)) {
+// withGatedJournal runs a test with fake time.
+func withGatedJournal(t *testing.T, test func(w *gatedJournal)) {
 	t.Parallel()
 	bubble.Test(t, func(t *testing.T) {
-		w := &world{t: t, arrived: make(gate, 1000)}
+		w := &gatedJournal{t: t, arrived: make(gate, 1000)}
 		w.store = statetest.Wrap(memstate.New(), statetest.Hooks{Commit: w.arrived.commit})
 		w.journal = journal.New(w.store, sessions{}, clock{}, slog.New(slog.DiscardHandler))
 		defer w.store.Close()
@@ -93,7 +93,7 @@ func inWorld(t *testing.T, test func(w *world)) {
 	})
 }
 
-func (w *world) seal(shard uint32, f state.Fence) {
+func (w *gatedJournal) seal(shard uint32, f state.Fence) {
 	w.t.Helper()
 	if err := errors.Join(w.store.Seal(w.t.Context(), []state.Seal{{Shard: state.Shard{Kind: "k", Number: shard}, Fence: f}})...); err != nil {
 		w.t.Fatal(err)
@@ -101,7 +101,7 @@ func (w *world) seal(shard uint32, f state.Fence) {
 }
 
 // next returns the next commit that arrives at the store, which must have these keys.
-func (w *world) next(keys string) *write {
+func (w *gatedJournal) next(keys string) *write {
 	w.t.Helper()
 	select {
 	case c := <-w.arrived:
@@ -116,7 +116,7 @@ func (w *world) next(keys string) *write {
 }
 
 // idle checks that no further commit arrives.
-func (w *world) idle() {
+func (w *gatedJournal) idle() {
 	w.t.Helper()
 	time.Sleep(time.Second)
 	synctest.Wait()
@@ -128,7 +128,7 @@ func (w *world) idle() {
 // actor implements group.Owner.
 type actor struct {
 	*group.Participant
-	world  *world
+	gated  *gatedJournal
 	ctx    context.Context
 	cancel context.CancelFunc
 	key    string
@@ -136,9 +136,9 @@ type actor struct {
 }
 
 // actor loads an actor. Its shard is 1 if the key is a capital letter, and otherwise 0.
-func (w *world) actor(key string) *actor {
+func (w *gatedJournal) actor(key string) *actor {
 	w.t.Helper()
-	a := &actor{world: w, key: key}
+	a := &actor{gated: w, key: key}
 	if key < "a" { // so that tests can give it another owner
 		a.shard = 1
 	}
@@ -148,7 +148,7 @@ func (w *world) actor(key string) *actor {
 	return a
 }
 
-func (w *world) load(key string, shard uint32) journal.Writer {
+func (w *gatedJournal) load(key string, shard uint32) journal.Writer {
 	w.t.Helper()
 	j, err := (&journal.Shard{Journal: w.journal, ID: state.Shard{Kind: "k", Number: shard}, Fence: fence}).Open(w.t.Context(), key)
 	if err != nil {
@@ -164,8 +164,8 @@ func (a *actor) Close() {
 	}
 }
 
-func (a *actor) BeginFlush()              { a.world.flushes.Add(1) }
-func (a *actor) EndFlush()                { a.world.flushes.Done() }
+func (a *actor) BeginFlush()              { a.gated.flushes.Add(1) }
+func (a *actor) EndFlush()                { a.gated.flushes.Done() }
 func (a *actor) Context() context.Context { return a.ctx }
 func (a *actor) LocksOthers() bool        { return false }
 func (a *actor) IsShared() bool           { return false }
@@ -182,13 +182,13 @@ func (a *actor) sees() group.Called {
 
 // becomes returns the part of an actor whose state a transaction has changed.
 func (a *actor) becomes(content string) group.Called {
-	a.world.t.Helper()
+	a.gated.t.Helper()
 	p := a.sees()
 	a.Lock()
 	defer a.Unlock()
 	prepared, err := a.Journal.Prepare(change(content))
 	if err != nil {
-		a.world.t.Fatal(err)
+		a.gated.t.Fatal(err)
 	}
 	p.Commit, p.Staged = prepared.ID, func() {}
 	return p
@@ -196,16 +196,16 @@ func (a *actor) becomes(content string) group.Called {
 
 // stage stages a transaction, which sets the state of its root. The result gets the error of the commit.
 func (a *actor) stage(content string, called ...group.Called) (result chan error) {
-	a.world.t.Helper()
+	a.gated.t.Helper()
 	result = make(chan error, 1)
 	if err := a.Stage(change(content), called, nil, func(err error) { result <- err }, nil); err != nil {
-		a.world.t.Fatalf("the staging of %s failed: %v", a.key, err)
+		a.gated.t.Fatalf("the staging of %s failed: %v", a.key, err)
 	}
 	return result
 }
 
 // wantStored checks states in the store, such as "a=1".
-func (w *world) wantStored(want ...string) {
+func (w *gatedJournal) wantStored(want ...string) {
 	w.t.Helper()
 	for _, s := range want {
 		shard := uint32(0)
@@ -219,7 +219,7 @@ func (w *world) wantStored(want ...string) {
 }
 
 // wantResult checks the result of a transaction: stored, refused because of another actor, or refused because of its root.
-func (w *world) wantResult(result chan error, want string) {
+func (w *gatedJournal) wantResult(result chan error, want string) {
 	w.t.Helper()
 	got := "stored"
 	if err := <-result; err != nil {

@@ -19,8 +19,8 @@ import (
 
 // An actor is an instance of a cell, a desk or a room.
 type actor struct {
-	// world is a function that all instances share, so that an undo can keep the instance.
-	world   func() *world
+	// history is a function that all instances share, so that an undo can keep the instance.
+	history func() *history
 	machine int
 	self    *cajun.Self
 	// state is nil unless it is a cell, and room unless it is a room.
@@ -48,7 +48,7 @@ func kindOf(key string) string {
 }
 
 // hostedKinds returns the names of the kinds that the history has.
-func (w *world) hostedKinds() []string {
+func (w *history) hostedKinds() []string {
 	if w.rooms == nil {
 		return []string{promisesv1cajun.CellKind, promisesv1cajun.DeskKind}
 	}
@@ -56,10 +56,10 @@ func (w *world) hostedKinds() []string {
 }
 
 // hosts returns the option that hosts all kinds on a machine.
-func (w *world) hosts(machine int) cajun.Option {
-	shared := func() *world { return w }
+func (w *history) hosts(machine int) cajun.Option {
+	shared := func() *history { return w }
 	construct := func(a *actor) (*actor, error) {
-		a.world = shared
+		a.history = shared
 		a.machine = machine
 		for _, f := range w.constructors {
 			f(a)
@@ -92,8 +92,10 @@ func (w *world) hosts(machine int) cajun.Option {
 		}))
 }
 
-func (a *actor) OnActivate(ctx context.Context) error  { return a.runHooks(ctx, a.world().activators) }
-func (a *actor) OnPassivate(ctx context.Context) error { return a.runHooks(ctx, a.world().passivators) }
+func (a *actor) OnActivate(ctx context.Context) error { return a.runHooks(ctx, a.history().activators) }
+func (a *actor) OnPassivate(ctx context.Context) error {
+	return a.runHooks(ctx, a.history().passivators)
+}
 
 func (a *actor) runHooks(ctx context.Context, hooks []func(context.Context, *actor)) error {
 	for _, hook := range hooks {
@@ -104,7 +106,7 @@ func (a *actor) runHooks(ctx context.Context, hooks []func(context.Context, *act
 
 // handle runs the plan of a request. It is the code of all handlers.
 func (a *actor) handle(ctx context.Context, m *promisesv1.Request) (*run, error) {
-	w := a.world()
+	w := a.history()
 	r := &run{w: w, caller: a.self, actor: a, key: a.self.Key()}
 	c, _ := cajun.CallFrom(ctx)
 	r.isGet = c.Method == "Get"
@@ -191,11 +193,11 @@ func (r *run) mark(ctx context.Context) error {
 // An agent makes requests. It is a client or a run.
 type agent interface {
 	// sign makes it the sender of a request.
-	sign(*request) (*world, cajun.Caller)
+	sign(*request) (*history, cajun.Caller)
 	mark(context.Context) error
 }
 
-func (r *run) sign(q *request) (*world, cajun.Caller) {
+func (r *run) sign(q *request) (*history, cajun.Caller) {
 	q.from = r
 	return r.w, r.caller
 }
@@ -227,7 +229,7 @@ func send(ctx context.Context, from agent, q *request, method oneWay) error {
 }
 
 // addWork lets handlers and clients submit a sort of work. draw returns its description, and the function that submits it.
-func (w *world) addWork(weight int, draw func(draft) (string, func(context.Context, agent) error)) {
+func (w *history) addWork(weight int, draw func(draft) (string, func(context.Context, agent) error)) {
 	w.addStep(weight, func(d draft) *step {
 		if !d.sends() {
 			return nil

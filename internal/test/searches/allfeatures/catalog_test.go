@@ -20,8 +20,8 @@ type feature struct {
 	percent int
 	// promises lists what it checks. A long search fails if one of them was never checked.
 	promises []promise
-	// join adds its parts to a world, before the nodes start. It takes its settings from r.
-	join func(w *world, r *rand.Rand)
+	// join adds its parts to a history, before the nodes start. It takes its settings from r.
+	join func(w *history, r *rand.Rand)
 }
 
 // catalog has a method for each feature, which returns it. So a new feature needs only a file of its own.
@@ -39,7 +39,7 @@ func features() iter.Seq2[string, feature] {
 	}
 }
 
-// parts has what features add to a world, in the order in which the world uses it.
+// parts has what features add to a history, in the order in which the history uses it.
 type parts struct {
 	options []cajun.Option
 	// kinds change the options of all kinds.
@@ -66,14 +66,14 @@ type parts struct {
 }
 
 // addStep adds a sort of steps. Each history multiplies the weight by a factor of its own, so that rare steps also meet each other.
-func (w *world) addStep(weight int, draw func(draft) *step) {
+func (w *history) addStep(weight int, draw func(draft) *step) {
 	for range weight * faults.Pick(w.weights, 1, 1, 2, 6) {
 		w.steps = append(w.steps, draw)
 	}
 }
 
 // addOperation is addStep for clients.
-func (w *world) addOperation(weight int, do func(context.Context, *client)) {
+func (w *history) addOperation(weight int, do func(context.Context, *client)) {
 	for range weight * faults.Pick(w.weights, 1, 1, 2, 6) {
 		w.operations = append(w.operations, do)
 	}

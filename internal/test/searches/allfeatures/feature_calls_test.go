@@ -34,7 +34,7 @@ const (
 
 // Calls lets clients and handlers call actors.
 func (catalog) Calls() feature {
-	return feature{100, []promise{callsSucceed, outcomesHold, actorsRecover, repliesAreOwn}, func(w *world, _ *rand.Rand) {
+	return feature{100, []promise{callsSucceed, outcomesHold, actorsRecover, repliesAreOwn}, func(w *history, _ *rand.Rand) {
 		w.addStep(8, drawCall)
 		w.addStep(2, func(d draft) *step {
 			pause := d.someTime(faults.Pick(d.Rand, 1, 1, 5))
@@ -130,7 +130,7 @@ func crowd(ctx context.Context, c *client) {
 }
 
 // probe calls each actor, to find locks that have stayed.
-func (w *world) probe(ctx context.Context) {
+func (w *history) probe(ctx context.Context) {
 	c := w.newClient(-1)
 	for _, key := range slices.Concat(w.cells, w.desks) {
 		q := &request{way: wayDo, to: key, plan: c.planOf()}
@@ -139,7 +139,7 @@ func (w *world) probe(ctx context.Context) {
 	}
 }
 
-func (w *world) checkCalls() {
+func (w *history) checkCalls() {
 	for _, q := range w.requests {
 		if q.reply != nil && q.key == "" {
 			w.expect(repliesAreOwn, !q.isReplay() && q.reply.plan == q.plan, "%v has got %v", q, q.reply)
@@ -157,7 +157,7 @@ func (w *world) checkCalls() {
 }
 
 // hasReason reports whether the program explains the error of a request.
-func (w *world) hasReason(q *request) bool {
+func (w *history) hasReason(q *request) bool {
 	// Shared plans do not know their callers, so they may call one of them.
 	return q.hasTimeout || (q.from != nil && q.from.isHurried) || says(q.err, "would wait for itself") ||
 		slices.ContainsFunc(w.reasons, func(explains func(*request) bool) bool { return explains(q) })

@@ -9,7 +9,7 @@ import (
 
 // Chance lets a handler make another call when it runs again, because handlers need not be deterministic.
 func (catalog) Chance() feature {
-	return feature{40, nil, func(w *world, _ *rand.Rand) {
+	return feature{40, nil, func(w *history, _ *rand.Rand) {
 		w.addStep(2, func(d draft) *step {
 			choices := []*step{drawCall(d), drawCall(d)}
 			if d.reads || slices.Contains(choices, nil) {

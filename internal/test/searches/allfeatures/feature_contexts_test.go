@@ -32,7 +32,7 @@ func (t *tag) text() string {
 
 // contexts has the tags of a history.
 type contexts struct {
-	w    *world
+	w    *history
 	tags []*tag
 }
 
@@ -40,7 +40,7 @@ type interceptedKey struct{}
 
 // Contexts gives some operations a header, baggage and an unsampled trace, and adds an interceptor for steps.
 func (catalog) Contexts() feature {
-	return feature{40, []promise{baggageTravels, stepsHaveHeader}, func(w *world, _ *rand.Rand) {
+	return feature{40, []promise{baggageTravels, stepsHaveHeader}, func(w *history, _ *rand.Rand) {
 		c := &contexts{w: w}
 		w.options = append(w.options, cajun.WithSteps(c.intercept))
 		w.addOperation(3, c.operate)

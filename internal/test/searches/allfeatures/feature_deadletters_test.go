@@ -13,7 +13,7 @@ const lettersStay promise = "messages: a message that is given up is a dead lett
 
 // DeadLetters adds messages that fail until an operator sends them again.
 func (catalog) DeadLetters() feature {
-	return feature{25, []promise{lettersStay}, func(w *world, _ *rand.Rand) {
+	return feature{25, []promise{lettersStay}, func(w *history, _ *rand.Rand) {
 		var isMended atomic.Bool
 		w.addWork(1, func(d draft) (string, func(context.Context, agent) error) {
 			to := d.cell()

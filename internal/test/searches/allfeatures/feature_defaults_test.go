@@ -12,7 +12,7 @@ const readsStoreNothing promise = "data: only a handler that succeeds and may ha
 
 // Defaults lets the constructor change the state. In half of the histories, it also keeps a pointer into it.
 func (catalog) Defaults() feature {
-	return feature{55, []promise{readsStoreNothing}, func(w *world, r *rand.Rand) {
+	return feature{55, []promise{readsStoreNothing}, func(w *history, r *rand.Rand) {
 		keepsPointer := r.IntN(2) == 0
 		w.constructors = append(w.constructors, func(a *actor) {
 			if a.state != nil && a.state.Defaults == nil {
@@ -35,13 +35,13 @@ func (catalog) Defaults() feature {
 }
 
 // mayStartProcess reports whether the start of a process is on its way to a cell. That is a turn with an effect, but without a run.
-func (w *world) mayStartProcess(key string) bool {
+func (w *history) mayStartProcess(key string) bool {
 	return w.onceCells[key] || (w.ledger != nil && w.ledger.MayStart(key)) || slices.ContainsFunc(w.requests, func(q *request) bool {
 		return q.to == key && (q.way == wayFlow || q.way == wayJob) && q.effect() == nil
 	})
 }
 
-func (w *world) latestOf(key string) *run {
+func (w *history) latestOf(key string) *run {
 	for _, r := range slices.Backward(w.runs) {
 		if r.key == key {
 			return r

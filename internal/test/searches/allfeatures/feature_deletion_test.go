@@ -17,7 +17,7 @@ const deletionEmpties promise = "data: after a deletion, calls find an empty act
 
 // Deletion lets handlers delete their cell after their other changes.
 func (catalog) Deletion() feature {
-	return feature{50, []promise{deletionEmpties}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{deletionEmpties}, func(w *history, _ *rand.Rand) {
 		w.addStep(1, func(d draft) *step {
 			if !d.changesCell() {
 				return nil

@@ -11,7 +11,7 @@ const failurePrefix = "planned failure of run "
 
 // Errors lets handlers fail and panic after their other steps.
 func (catalog) Errors() feature {
-	return feature{75, nil, func(w *world, r *rand.Rand) {
+	return feature{75, nil, func(w *history, r *rand.Rand) {
 		hasPanics := r.IntN(2) == 0
 		w.addStep(1, func(d draft) *step {
 			if d.isSure || d.reads {
@@ -45,7 +45,7 @@ func failedRun(err error) int64 {
 
 // Timeouts lets handlers give up calls, and go on.
 func (catalog) Timeouts() feature {
-	return feature{30, nil, func(w *world, _ *rand.Rand) {
+	return feature{30, nil, func(w *history, _ *rand.Rand) {
 		w.addStep(1, func(d draft) *step {
 			to, ok := d.callee()
 			if !ok || d.reads {

@@ -16,7 +16,7 @@ import (
 
 // Passivation lets actors leave memory by their own wish, or after a short idle_timeout.
 func (catalog) Passivation() feature {
-	return feature{50, nil, func(w *world, r *rand.Rand) {
+	return feature{50, nil, func(w *history, r *rand.Rand) {
 		idle := faults.Pick(r, 0, 0, time.Second)
 		w.kinds = append(w.kinds, func(k *cajun.Kind) { k.IdleTimeout = idle })
 		if r.IntN(4) == 0 { // this cell never stays
@@ -38,7 +38,7 @@ func (catalog) Passivation() feature {
 
 // Eviction gives the nodes a memory that has room for only a few actors.
 func (catalog) Eviction() feature {
-	return feature{25, nil, func(w *world, _ *rand.Rand) {
+	return feature{25, nil, func(w *history, _ *rand.Rand) {
 		g := &gauge{w: w, actors: map[string]bool{}}
 		w.options = append(w.options, extend.WithConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
 		w.constructors = append(w.constructors, func(a *actor) { g.set(a, true) })
@@ -59,7 +59,7 @@ func (catalog) Eviction() feature {
 
 // A gauge replaces the measurement of the memory, which would depend on other tests.
 type gauge struct {
-	w      *world
+	w      *history
 	mu     sync.Mutex
 	actors map[string]bool
 	cycles uint64

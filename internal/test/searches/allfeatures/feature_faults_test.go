@@ -15,7 +15,7 @@ const mostCrashes = 3
 // Faults adds faults of stores, links and nodes. Each history has some of their kinds. Those of the store and of the link can
 // accompany the others.
 func (catalog) Faults() feature {
-	return feature{50, nil, func(w *world, r *rand.Rand) {
+	return feature{50, nil, func(w *history, r *rand.Rand) {
 		kinds := []faults.Kind{faults.Store, faults.Pick(r, faults.All()...), faults.Pick(r, faults.All()...)}[r.IntN(2):]
 		if r.IntN(4) == 0 {
 			kinds = faults.All()
@@ -48,7 +48,7 @@ func (catalog) Faults() feature {
 }
 
 // admit records a fault, and what the checks must allow because of it. It returns false if the history cannot have it.
-func (w *world) admit(f faults.Fault) bool {
+func (w *history) admit(f faults.Fault) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	isCut := f.Kind == faults.Partition || f.Kind == faults.Lose

@@ -8,7 +8,7 @@ import (
 
 // Goroutines lets handlers make two calls at the same time.
 func (catalog) Goroutines() feature {
-	return feature{40, nil, func(w *world, _ *rand.Rand) {
+	return feature{40, nil, func(w *history, _ *rand.Rand) {
 		w.addStep(1, func(d draft) *step {
 			a := drawCall(d)
 			b := drawCall(d)

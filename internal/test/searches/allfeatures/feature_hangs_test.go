@@ -33,7 +33,7 @@ type hang struct {
 // Hangs lets a few handlers block. In half of the histories, an operator passivates their actors. In the others, the nodes abandon them,
 // and stored work hangs, too.
 func (catalog) Hangs() feature {
-	return feature{20, []promise{abandonedIsLost, hangEnds}, func(w *world, r *rand.Rand) {
+	return feature{20, []promise{abandonedIsLost, hangEnds}, func(w *history, r *rand.Rand) {
 		var hangs []*hang
 		var blocked sync.WaitGroup
 		var budget atomic.Int64

@@ -15,7 +15,7 @@ const historyIsWhole promise = "history: each stored change since the last delet
 
 // History compares the history of each cell with its stored runs.
 func (catalog) History() feature {
-	return feature{100, []promise{historyIsWhole}, func(w *world, _ *rand.Rand) {
+	return feature{100, []promise{historyIsWhole}, func(w *history, _ *rand.Rand) {
 		w.inspections = append(w.inspections, func(ctx context.Context) {
 			for _, key := range w.cells {
 				changes, err := w.readHistory(ctx, key, "last")
@@ -35,7 +35,7 @@ func (catalog) History() feature {
 }
 
 // readHistory returns the changes of a field in the history of a cell, the newest first. It asks as the console does.
-func (w *world) readHistory(ctx context.Context, key, field string) (changes []*historyv1.Change, err error) {
+func (w *history) readHistory(ctx context.Context, key, field string) (changes []*historyv1.Change, err error) {
 	for r := (&adminv1.ReadHistoryRequest{Kind: promisesv1cajun.CellKind, Key: key, Field: field}); ; {
 		page, err := extend.Engine(w.cluster.Client()).Collections().ReadHistory(ctx, r)
 		for _, e := range page.GetEntries() {

@@ -28,7 +28,7 @@ const (
 
 // Hooks lets OnActivate and OnPassivate call cells, send messages, and change the state.
 func (catalog) Hooks() feature {
-	return feature{50, []promise{hooksSend, hookIsWhole, contextEnds, contextLasts}, func(w *world, r *rand.Rand) {
+	return feature{50, []promise{hooksSend, hookIsWhole, contextEnds, contextLasts}, func(w *history, r *rand.Rand) {
 		w.checkContexts()
 
 		// The budget ends chains in which each hook activates the next actor.
@@ -72,7 +72,7 @@ func (catalog) Hooks() feature {
 }
 
 // checkContexts compares the context of each new instance with that of its predecessor on the same machine.
-func (w *world) checkContexts() {
+func (w *history) checkContexts() {
 	type place struct {
 		machine   int
 		kind, key string
@@ -100,7 +100,7 @@ func (w *world) checkContexts() {
 }
 
 // checkGreetings checks the state in a commit against the messages of the hooks that have changed it.
-func (w *world) checkGreetings(c state.Commit, now moment, greeted map[*run]bool) {
+func (w *history) checkGreetings(c state.Commit, now moment, greeted map[*run]bool) {
 	for _, row := range c.Put {
 		task := new(statev1.StoredTask)
 		m := new(promisesv1.Request)

@@ -38,7 +38,7 @@ type erasure struct{ began, ended moment }
 // Imports lets operators give the lines of a file to a method, repair a field, erase one from the history, and restore a cell from its own
 // export. So all other promises must hold across a restore and an erasure.
 func (catalog) Imports() feature {
-	return feature{40, []promise{importsEnd, heldWorkWaits, repairsStay, linesRunOnce, erasuresHold}, func(w *world, _ *rand.Rand) {
+	return feature{40, []promise{importsEnd, heldWorkWaits, repairsStay, linesRunOnce, erasuresHold}, func(w *history, _ *rand.Rand) {
 		w.holds = map[string][]*hold{}
 		busy := new(sync.Map)
 		repaired := map[string]*promisesv1.CellState{}
@@ -72,7 +72,7 @@ func (catalog) Imports() feature {
 }
 
 // continues reports whether no deletion is between two states of a cell.
-func (w *world) continues(s, before *promisesv1.CellState) bool {
+func (w *history) continues(s, before *promisesv1.CellState) bool {
 	r := subject[run](&w.trace, s.GetLast())
 	for r != nil && int64(r.id) != before.GetLast() {
 		r = r.saw
@@ -81,14 +81,14 @@ func (w *world) continues(s, before *promisesv1.CellState) bool {
 }
 
 // mayBeHeld reports whether work may have been held while a later call passed it.
-func (w *world) mayBeHeld(work, call *request) bool {
+func (w *history) mayBeHeld(work, call *request) bool {
 	return slices.ContainsFunc(slices.Concat(w.holds[work.to], w.holds[work.sender()]), func(h *hold) bool {
 		return h.began < call.handler().id && h.ended > work.began
 	})
 }
 
 // checkHolds checks the work that the cell itself stores. Messages of other actors stay with their senders, so they run.
-func (w *world) checkHolds() {
+func (w *history) checkHolds() {
 	for _, q := range w.requests {
 		r := q.effect()
 		if !q.isWork || r == nil || q.way == wayHint || (q.from != nil && (q.way == wayTell || q.way == wayHookTell || q.way == waySendAll || q.way == "Try")) {
@@ -170,7 +170,7 @@ func (c *client) replace(ctx context.Context, key string) error {
 	return err
 }
 
-func (w *world) mayDelete() bool { return w.has["deletion"] || w.has["ttl"] }
+func (w *history) mayDelete() bool { return w.has["deletion"] || w.has["ttl"] }
 
 // repair raises the field repaired, if the cell exists.
 func (c *client) repair(ctx context.Context, key string) error {
@@ -190,7 +190,7 @@ func (c *client) repair(ctx context.Context, key string) error {
 }
 
 // erase erases the field secret from the history of a cell, and records that as its latest erasure.
-func (w *world) erase(ctx context.Context, key string, erased map[string]erasure) error {
+func (w *history) erase(ctx context.Context, key string, erased map[string]erasure) error {
 	var began moment
 	var isEmpty bool
 	w.locked(func() { began, isEmpty = w.note("an operator erases from", key), w.store.states[key].GetLast() == 0 })
@@ -209,7 +209,7 @@ func (w *world) erase(ctx context.Context, key string, erased map[string]erasure
 }
 
 // inspectErasure checks the values of secret. historyIsWhole shows that the entries and the values of last have stayed.
-func (w *world) inspectErasure(ctx context.Context, key string, e erasure) {
+func (w *history) inspectErasure(ctx context.Context, key string, e erasure) {
 	const mark = "(erased by the program)"
 	changes, err := w.readHistory(ctx, key, "secret")
 	w.mu.Lock()

@@ -23,7 +23,7 @@ const (
 // Keep lets handlers end with an error that keeps their changes, and lets callers pass such errors on. The trace records that error as a
 // reply, so the other features check the turn like a success.
 func (catalog) Keep() feature {
-	return feature{50, []promise{keptErrorsArrive, keptWorkEnds}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{keptErrorsArrive, keptWorkEnds}, func(w *history, _ *rand.Rand) {
 		w.addStep(2, func(d draft) *step {
 			if d.reads {
 				return nil
@@ -79,7 +79,7 @@ func keptRun(err error) int64 {
 // isKept reports whether the error of a request takes the place of its reply.
 func isKept(err error) bool { return err != nil && cajun.OutcomeOf(err) == guarantee.Kept }
 
-func (w *world) checkKept() {
+func (w *history) checkKept() {
 	for _, q := range w.requests {
 		if q.reply != nil && q.err == nil && (q.reply.keeps || q.isKept) {
 			w.expect(keptErrorsArrive, q.reply.keeps && q.isKept, "%v has got %v", q, q.reply)

@@ -25,7 +25,7 @@ const (
 
 // Keys lets clients and handlers repeat each other's calls with idempotency keys, and gives keys to messages.
 func (catalog) Keys() feature {
-	return feature{55, []promise{keysRunOnce, keysHaveEffect}, func(w *world, r *rand.Rand) {
+	return feature{55, []promise{keysRunOnce, keysHaveEffect}, func(w *history, r *rand.Rand) {
 		// Some calls in a row get the same key, so that a repeat often meets the commit of the first call.
 		var uses atomic.Uint64
 		repeats := 2 + r.Uint64N(3)
@@ -92,7 +92,7 @@ func repeatAtOnce(ctx context.Context, c *client) {
 }
 
 // keyedCall returns the call that has the key with this number.
-func (w *world) keyedCall(number uint64) request {
+func (w *history) keyedCall(number uint64) request {
 	d := draft{Rand: rand.New(rand.NewPCG(w.seed, 1000+number)), w: w, depth: 2, isSure: true, isKeyed: true}
 	to := d.cell()
 	if len(w.desks) > 0 && d.IntN(2) == 0 {
@@ -102,7 +102,7 @@ func (w *world) keyedCall(number uint64) request {
 	return request{way: wayDo, to: to, plan: d.plan(drawCall(d)), key: fmt.Sprint("key ", number)}
 }
 
-func (w *world) checkKeys() {
+func (w *history) checkKeys() {
 	first := map[string]*run{}
 	for _, q := range w.requests {
 		if q.key == "" {

@@ -17,7 +17,7 @@ const unreadTimersStay promise = "timers: an actor keeps the timers that it has 
 
 // ManyTimers gives one cell more timers than a load reads, so that those of the other features are read on demand. They are never due.
 func (catalog) ManyTimers() feature {
-	return feature{10, []promise{unreadTimersStay}, func(w *world, _ *rand.Rand) {
+	return feature{10, []promise{unreadTimersStay}, func(w *history, _ *rand.Rand) {
 		const timers = journal.FirstRows + 20
 		name := func(i int) string { return fmt.Sprint("!", i) } // before the other names
 		var (

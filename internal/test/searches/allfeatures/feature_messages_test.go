@@ -22,7 +22,7 @@ const (
 
 // Messages adds one-way calls, and checks their order.
 func (catalog) Messages() feature {
-	return feature{85, []promise{messagesInOrder, actorsCallLater, clientsCallLater, hintsInOrder}, func(w *world, _ *rand.Rand) {
+	return feature{85, []promise{messagesInOrder, actorsCallLater, clientsCallLater, hintsInOrder}, func(w *history, _ *rand.Rand) {
 		w.addWork(4, func(d draft) (string, func(context.Context, agent) error) {
 			return drawMessage(d.sent(d.target()), wayTell, promisesv1cajun.CellPid.Tell)
 		})
@@ -48,7 +48,7 @@ func drawMessage(d draft, by way, method oneWay) (string, func(context.Context, 
 	}
 }
 
-func (w *world) checkMessages() {
+func (w *history) checkMessages() {
 	for a, b := range w.pairs() {
 		isCall := b.way == wayDo || b.way == wayGet
 		switch {
@@ -68,7 +68,7 @@ func (w *world) checkMessages() {
 
 // mayWaitForCaller reports whether a call may be in a deadlock with the messages before it, which no other run can end. That needs a
 // caller that handles a message of an actor, or a hook that waits meanwhile.
-func (w *world) mayWaitForCaller(q *request) bool {
+func (w *history) mayWaitForCaller(q *request) bool {
 	if origin := q.from.transaction.request; origin.isWork && origin.from != nil {
 		return true
 	}

@@ -47,7 +47,7 @@ type onceRun struct {
 
 // Once starts workflows with the option once from clients and handlers, and asks for their results.
 func (catalog) Once() feature {
-	return feature{40, []promise{onceWhileOpen, onceEver, resultIsReply, startIsFound}, func(w *world, _ *rand.Rand) {
+	return feature{40, []promise{onceWhileOpen, onceEver, resultIsReply, startIsFound}, func(w *history, _ *rand.Rand) {
 		w.onceCells = make(map[string]bool)
 		w.addStep(1, drawOnceStart)
 		w.addOperation(2, askForResult)
@@ -64,11 +64,11 @@ func (catalog) Once() feature {
 }
 
 // mayHaveEnded reports whether the life of a cell may have ended after a moment.
-func (w *world) mayHaveEnded(key string, m moment) bool {
+func (w *history) mayHaveEnded(key string, m moment) bool {
 	return w.ttl > 0 || w.store.isDeletedAfter(key, m)
 }
 
-func (w *world) newOnceStart(id onceID) (request *promisesv1.Request) {
+func (w *history) newOnceStart(id onceID) (request *promisesv1.Request) {
 	w.locked(func() {
 		w.onceCells[id.key] = true
 		request = &promisesv1.Request{Number: int64(w.note("start with once:", id))}

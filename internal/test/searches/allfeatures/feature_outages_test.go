@@ -18,7 +18,7 @@ const failuresOfLetter = 10
 
 // Outages adds messages that fail until they are dead letters. Some of them then fail a few more times.
 func (catalog) Outages() feature {
-	return feature{15, []promise{lettersGoFirst}, func(w *world, _ *rand.Rand) {
+	return feature{15, []promise{lettersGoFirst}, func(w *history, _ *rand.Rand) {
 		var outages atomic.Int64
 		w.addWork(1, func(d draft) (string, func(context.Context, agent) error) {
 			by, method := wayTell, oneWay(promisesv1cajun.CellPid.Tell)
@@ -42,7 +42,7 @@ func (catalog) Outages() feature {
 }
 
 // checkOutages checks the messages that may have become dead letters with their last failure. The other features leave these out.
-func (w *world) checkOutages() {
+func (w *history) checkOutages() {
 	for a, b := range w.pairs() {
 		isOrdered := a.way == b.way && (a.way == wayTell || a.way == wayWork)
 		if !isOrdered || a.failures+w.crashes != failuresOfLetter {

@@ -19,7 +19,7 @@ const overloadedCommit = 60 * time.Millisecond
 
 // Overload adds bursts of calls with short deadlines, a slow store, and sometimes small mailboxes.
 func (catalog) Overload() feature {
-	return feature{15, []promise{refusalsStoreNothing}, func(w *world, r *rand.Rand) {
+	return feature{15, []promise{refusalsStoreNothing}, func(w *history, r *rand.Rand) {
 		capacity := faults.Pick(r, 0, 8)
 		w.kinds = append(w.kinds, func(k *cajun.Kind) { k.MailboxCapacity = capacity })
 		w.breaks = append(w.breaks, func(c *client) {

@@ -18,7 +18,7 @@ const (
 
 // Previews adds previews. The feature Transactions checks that each has seen one moment.
 func (catalog) Previews() feature {
-	return feature{50, []promise{previewsStoreNothing, previewsShowChanges}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{previewsStoreNothing, previewsShowChanges}, func(w *history, _ *rand.Rand) {
 		w.addOperation(2, func(ctx context.Context, c *client) {
 			d := c.draft
 			d.isPreview = true
@@ -42,7 +42,7 @@ func (catalog) Previews() feature {
 	}}
 }
 
-func (w *world) checkEffect(q *request, effect *cajun.Effect) {
+func (w *history) checkEffect(q *request, effect *cajun.Effect) {
 	runs := q.reply.tree(false)
 	want := map[string]int64{}
 	shown := map[string]int64{}

@@ -25,7 +25,7 @@ const (
 
 // Processes adds processes with two turns, with and without a queue.
 func (catalog) Processes() feature {
-	return feature{50, []promise{processesInOrder, deletionEndsFew}, func(w *world, r *rand.Rand) {
+	return feature{50, []promise{processesInOrder, deletionEndsFew}, func(w *history, r *rand.Rand) {
 		w.options = append(w.options, cajun.WithProcessReplay(r.IntN(2) == 0))
 		w.addWork(1, drawProcess)
 		w.checks = append(w.checks, w.checkEndedProcesses, func() {
@@ -64,7 +64,7 @@ func drawProcess(d draft) (string, func(context.Context, agent) error) {
 
 func secondTurn(first *run) *request { return first.requests[0] }
 
-type processes struct{ w *world }
+type processes struct{ w *history }
 
 func (s processes) Job(p *cajun.Process[*actor], m *promisesv1.Request) error { return s.Flow(p, m) }
 
@@ -100,7 +100,7 @@ func (s processes) Flow(p *cajun.Process[*actor], m *promisesv1.Request) error {
 }
 
 // checkEndedProcesses counts, because nobody sees whether a process has started before its first turn.
-func (w *world) checkEndedProcesses() {
+func (w *history) checkEndedProcesses() {
 	for _, key := range w.cells {
 		deletions := slices.DeleteFunc(slices.Clone(w.store.changes[key]), func(r *run) bool { return !r.deletes })
 		left := map[way]int{wayFlow: len(deletions), wayJob: 2 * len(deletions)}

@@ -25,7 +25,7 @@ type query struct {
 
 // Queries lets handlers read all cells by an index.
 func (catalog) Queries() feature {
-	return feature{50, []promise{queriesSeeTurns, queriesSeeStored}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{queriesSeeTurns, queriesSeeStored}, func(w *history, _ *rand.Rand) {
 		queries := map[*run]*query{}
 		w.addStep(3, func(d draft) *step {
 			if !d.changes() {
@@ -64,14 +64,14 @@ func (catalog) Queries() feature {
 }
 
 // shows reports whether a query has found a stored change, or what has followed it.
-func (w *world) shows(q *query, change *run) bool {
+func (w *history) shows(q *query, change *run) bool {
 	if found := q.found[change.key]; found != 0 {
 		return found >= change.id
 	}
 	return slices.ContainsFunc(w.store.since(change.key, change.id), func(r *run) bool { return r.stored < q.ended && w.store.endsLife(r) })
 }
 
-func (w *world) checkStored(q *query) {
+func (w *history) checkStored(q *query) {
 	for _, key := range w.cells {
 		if r := subject[run](&w.trace, int64(q.found[key])); r != nil {
 			w.expect(queriesSeeStored, r.stored != 0 && r.stored < q.ended, "query %v has found %v", q.ended, r)
@@ -85,7 +85,7 @@ func (w *world) checkStored(q *query) {
 	}
 }
 
-func (w *world) checkEarlierTurns(r *run, queries map[*run]*query) {
+func (w *history) checkEarlierTurns(r *run, queries map[*run]*query) {
 	for _, turn := range w.runs {
 		// A turn that has run no query, and has changed only other actors, does not count.
 		if turn.id >= r.id || turn.key != r.key || turn.transaction == nil || turn.transaction == r.transaction ||

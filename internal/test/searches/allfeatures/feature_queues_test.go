@@ -21,7 +21,7 @@ const (
 
 // Queues adds a queue without rules, and a short one with strict_order.
 func (catalog) Queues() feature {
-	return feature{50, []promise{elementsInOrder, strictOrder, queuesEmpty}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{elementsInOrder, strictOrder, queuesEmpty}, func(w *history, _ *rand.Rand) {
 		w.addWork(1, func(d draft) (string, func(context.Context, agent) error) {
 			return drawMessage(d.sent(d.cell()), wayWork, promisesv1cajun.CellPid.Work)
 		})
@@ -45,7 +45,7 @@ func (catalog) Queues() feature {
 func (a *actor) Work(ctx context.Context, m *promisesv1.Request) error { return a.work(ctx, m) }
 func (a *actor) Line(ctx context.Context, m *promisesv1.Request) error { return a.work(ctx, m) }
 
-func (w *world) inspectQueues(ctx context.Context) {
+func (w *history) inspectQueues(ctx context.Context) {
 	for _, key := range w.cells {
 		pid := promisesv1cajun.NewCellPid(w.cluster.Client(), key)
 		for _, queue := range []cajun.Queue{cajun.QueueOf(pid.Work), cajun.QueueOf(pid.Line)} {

@@ -19,7 +19,7 @@ const rowsFollowState promise = "rows: they are stored and undone with the state
 
 // Rows adds a set of members and a log. The state repeats what they must contain.
 func (catalog) Rows() feature {
-	return feature{65, []promise{rowsFollowState}, func(w *world, r *rand.Rand) {
+	return feature{65, []promise{rowsFollowState}, func(w *history, r *rand.Rand) {
 		w.options = append(w.options, cajun.WithRowCache(faults.Pick[int64](r, 1, 2000, 1<<20)))
 		differences := map[*run]string{}
 		compare := &step{text: "read rows", do: func(ctx context.Context, r *run) error {

@@ -24,7 +24,7 @@ func (catalog) Sagas() feature {
 	for _, p := range randomprocess.Promises() {
 		promises = append(promises, promise(p))
 	}
-	return feature{40, promises, func(w *world, r *rand.Rand) {
+	return feature{40, promises, func(w *history, r *rand.Rand) {
 		w.options = append(w.options, cajun.WithProcessReplay(r.IntN(2) == 0))
 		w.ledger = randomprocess.New(randomprocess.Settings{Keys: w.cells, Unit: w.commit * faults.Pick[time.Duration](r, 1, 5), SeesFaults: !w.has["faults"],
 			Note: func(line string) { w.locked(func() { w.note("saga:", line) }) }})
@@ -106,7 +106,7 @@ func (c sagaClient) Cancel(ctx context.Context, line randomprocess.Line) error {
 	return cancelLine(ctx, c.node(), line)
 }
 
-type sagaHost struct{ w *world }
+type sagaHost struct{ w *history }
 
 // Turn runs a plan. All attempts of a step have the same request.
 func (h sagaHost) Turn(ctx context.Context, a *actor, name string, undoesBranch bool) (isStored func() bool, _ error) {

@@ -22,7 +22,7 @@ const (
 
 // SendAll adds messages to many cells, by their keys or by the rows of members.
 func (catalog) SendAll() feature {
-	return feature{50, []promise{onlyReceivers, sendAllInOrder}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{onlyReceivers, sendAllInOrder}, func(w *history, _ *rand.Rand) {
 		// strangers has a function for each part, which reports whether its cell must not get the message.
 		strangers := map[*request]func() bool{}
 		w.addStep(2, func(d draft) *step { return drawSendAll(d, strangers) })
@@ -84,13 +84,13 @@ func drawSendAll(d draft, strangers map[*request]func() bool) *step {
 }
 
 // changesMemberAfter reports whether a later transaction has added or deleted a member, which then gets the message once or not at all.
-func (w *world) changesMemberAfter(sender *run, key string) bool {
+func (w *history) changesMemberAfter(sender *run, key string) bool {
 	return slices.ContainsFunc(w.store.since(sender.key, sender.id), func(r *run) bool {
 		return r.origin() != sender.origin() && slices.ContainsFunc(r.plan.steps, func(s *step) bool { return s.text == toggleText(key) })
 	})
 }
 
-func (w *world) checkSendAllOrder() {
+func (w *history) checkSendAllOrder() {
 	for a, b := range w.pairs() {
 		switch [2]way{a.way, b.way} {
 		case [2]way{waySendAll, waySendAll}, [2]way{waySendAllLine, waySendAllLine}:

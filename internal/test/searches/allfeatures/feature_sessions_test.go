@@ -16,7 +16,7 @@ const clientsRejoin promise = "operations: a client node that has lost its sessi
 // Sessions lets the client node lose its session in the middle of its calls, transactions and watches. At least half of the clients use
 // that node. The checks of the other features cover deduplication, order and watches, because they take it for the same sender.
 func (catalog) Sessions() feature {
-	return feature{25, []promise{clientsRejoin}, func(w *world, r *rand.Rand) {
+	return feature{25, []promise{clientsRejoin}, func(w *history, r *rand.Rand) {
 		others := w.disturb
 		w.disturb = func(ctx context.Context) {
 			var beside sync.WaitGroup
@@ -37,7 +37,7 @@ func (catalog) Sessions() feature {
 }
 
 // endClientSession revokes the lease of the client node, as its expiry would.
-func (w *world) endClientSession(ctx context.Context) {
+func (w *history) endClientSession(ctx context.Context) {
 	node := w.cluster.Client()
 	self := engine.PartsOf(extend.Engine(node)).Members().Find(node.ID())
 	if self == nil || w.metadata.Revoke(ctx, self.Lease) != nil {
@@ -51,7 +51,7 @@ func (w *world) endClientSession(ctx context.Context) {
 }
 
 // probeClientNode makes a call through the client node after the faults.
-func (w *world) probeClientNode(ctx context.Context) {
+func (w *history) probeClientNode(ctx context.Context) {
 	c := w.newClient(-2)
 	c.machine = -1
 	q := &request{way: wayDo, to: c.cell(), plan: c.planOf()}

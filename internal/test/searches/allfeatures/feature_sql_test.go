@@ -33,7 +33,7 @@ const (
 
 // A table takes the place of PostgreSQL, which cannot run in fake time.
 type table struct {
-	w *world
+	w *history
 	// added and stored count the statements of each run. refused counts the refusals of each request that begins a transaction.
 	added, stored map[*run]int
 	refused       map[*request]int
@@ -41,7 +41,7 @@ type table struct {
 
 // SQL adds statements of handlers. The database refuses some.
 func (catalog) SQL() feature {
-	return feature{50, []promise{statementsOnce, refusalsAnswer, refusalsAreSure}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{statementsOnce, refusalsAnswer, refusalsAreSure}, func(w *history, _ *rand.Rand) {
 		t := &table{w, map[*run]int{}, map[*run]int{}, map[*request]int{}}
 		w.addStep(2, t.draw)
 		w.store.guards = append(w.store.guards, t.refuse)

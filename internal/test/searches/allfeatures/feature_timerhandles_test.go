@@ -22,7 +22,7 @@ const (
 
 // timerHandles has the times in which timers must not fire. The checks of all work cover those that are triggered or resumed.
 type timerHandles struct {
-	w     *world
+	w     *history
 	rests map[*request]*rest
 	// left has the timers that clients may have left paused.
 	left []*request
@@ -33,7 +33,7 @@ type rest struct{ began, ended moment }
 
 // TimerHandles lets handlers and clients read, pause, resume and trigger timers, and operators remove them.
 func (catalog) TimerHandles() feature {
-	return feature{40, []promise{pausedTimersRest, timersShowPause}, func(w *world, _ *rand.Rand) {
+	return feature{40, []promise{pausedTimersRest, timersShowPause}, func(w *history, _ *rand.Rand) {
 		h := &timerHandles{w: w, rests: map[*request]*rest{}}
 		w.addStep(1, h.drawOwn)
 		w.addOperation(1, h.operate)

@@ -21,7 +21,7 @@ const (
 
 // timers has the timers of a history.
 type timers struct {
-	w      *world
+	w      *history
 	delays map[*request]time.Duration
 	// own has what each cell has done to its timer with the name "own". removed has the moments at which clients have removed theirs.
 	own     map[string][]timerChange
@@ -36,7 +36,7 @@ type timerChange struct {
 
 // Timers lets handlers and clients set, replace and remove timers.
 func (catalog) Timers() feature {
-	return feature{50, []promise{timersWait, timersEnd}, func(w *world, _ *rand.Rand) {
+	return feature{50, []promise{timersWait, timersEnd}, func(w *history, _ *rand.Rand) {
 		t := &timers{w, map[*request]time.Duration{}, map[string][]timerChange{}, map[*request]moment{}}
 		w.addWork(1, func(d draft) (string, func(context.Context, agent) error) {
 			to := d.cell()

@@ -36,7 +36,7 @@ type transaction struct {
 // Transactions adds Atomically, and checks all transactions.
 func (catalog) Transactions() feature {
 	return feature{100, []promise{allOrNothing, failuresUndo, repliesWait, storedOnce, changesStay, readsAreStored, serializable},
-		func(w *world, _ *rand.Rand) {
+		func(w *history, _ *rand.Rand) {
 			w.addOperation(4, func(ctx context.Context, c *client) {
 				d := c.draft
 				d.reads = c.IntN(4) == 0
@@ -71,7 +71,7 @@ func (c *client) transact(q *request, f func(*cajun.Node, func(context.Context) 
 }
 
 // findTransactions finds the runs that count.
-func (w *world) findTransactions() {
+func (w *history) findTransactions() {
 	for _, q := range w.requests {
 		if q.isJoined() {
 			continue
@@ -95,7 +95,7 @@ func (w *world) findTransactions() {
 }
 
 // transactionOf returns the transaction of a run, or nil if it has had no result.
-func (w *world) transactionOf(q *request, root *run) *transaction {
+func (w *history) transactionOf(q *request, root *run) *transaction {
 	t := &transaction{request: q, root: root}
 	runs := root.tree(false)
 	i := slices.IndexFunc(runs, func(r *run) bool { return r.stored != 0 })
@@ -121,7 +121,7 @@ func (w *world) transactionOf(q *request, root *run) *transaction {
 	return t
 }
 
-func (w *world) checkChanges() {
+func (w *history) checkChanges() {
 	for _, r := range w.runs {
 		if r.isMarked && r.transaction == nil && !r.origin().isUndone {
 			w.expect(failuresUndo, r.stored == 0, "%v does not count", r)
@@ -139,7 +139,7 @@ func (w *world) checkChanges() {
 
 // checkSerialOrder searches a cycle among the dependencies of the transactions. The order of the changes of each cell is known, so
 // a serial order exists if there is none.
-func (w *world) checkSerialOrder() {
+func (w *history) checkSerialOrder() {
 	for _, t := range w.transactions {
 		w.orderByData(t)
 		if w.mayBeStale && len(t.changes) == 0 {
@@ -170,7 +170,7 @@ func (t *transaction) precedes(other *transaction) {
 }
 
 // orderByData puts a transaction behind the changes that it has seen, and before the next ones.
-func (w *world) orderByData(t *transaction) {
+func (w *history) orderByData(t *transaction) {
 	runs := t.root.tree(true)
 	for _, r := range runs {
 		if !isCell(r.key) {
@@ -195,7 +195,7 @@ func (w *world) orderByData(t *transaction) {
 }
 
 // birthAfter returns a stored run that must follow one which has found its cell empty, or nil.
-func (w *world) birthAfter(r *run) (birth *run) {
+func (w *history) birthAfter(r *run) (birth *run) {
 	for _, change := range w.store.changes[r.key] {
 		birth = cmp.Or(birth, change)
 		if change.id < r.id && w.store.endsLife(change) {

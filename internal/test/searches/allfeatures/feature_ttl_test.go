@@ -17,7 +17,7 @@ const (
 
 // TTL gives the cells a ttl. The clients take a break, and come back while the cells expire.
 func (catalog) TTL() feature {
-	return feature{15, []promise{ttlWaits, ttlDeletes}, func(w *world, r *rand.Rand) {
+	return feature{15, []promise{ttlWaits, ttlDeletes}, func(w *history, r *rand.Rand) {
 		w.ttl = time.Minute
 		latest := w.ttl + w.ttl/8 + 20*time.Second
 		w.kinds = append(w.kinds, func(k *cajun.Kind) {

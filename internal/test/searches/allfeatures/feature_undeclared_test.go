@@ -12,7 +12,7 @@ import (
 // Undeclared lets handlers and functions of Atomically call the desks as if their proto file declared no delivery. It has no checks of its
 // own, because these calls and messages must keep the promises of all others.
 func (catalog) Undeclared() feature {
-	return feature{50, nil, func(w *world, _ *rand.Rand) {
+	return feature{50, nil, func(w *history, _ *rand.Rand) {
 		kind := &cajun.Kind{Name: promisesv1cajun.DeskKind}
 		w.undeclared = &undeclaredDesk{
 			kind: kind,
@@ -46,7 +46,7 @@ func (d undeclaredDesk) Note(ctx context.Context, m *promisesv1.Proof) error {
 
 // desk returns the Pid with which a run calls a desk. from is nil for a client. Clients and hooks have no transaction, so their calls
 // need the declared level.
-func (w *world) desk(from *run, caller cajun.Caller, key string) promisesv1cajun.Desk {
+func (w *history) desk(from *run, caller cajun.Caller, key string) promisesv1cajun.Desk {
 	if w.undeclared == nil || from == nil || from.isHook {
 		return promisesv1cajun.NewDeskPid(caller, key)
 	}

@@ -31,7 +31,7 @@ func declareVersions() {
 
 // Versions gives each machine its own version for each method, which may be 0. Operators move workflows.
 func (catalog) Versions() feature {
-	return feature{35, nil, func(w *world, r *rand.Rand) {
+	return feature{35, nil, func(w *history, r *rand.Rand) {
 		w.versions = make([][]int, w.nodes)
 		for machine := range w.versions {
 			for range workflows() {
@@ -43,7 +43,7 @@ func (catalog) Versions() feature {
 }
 
 // startVersions returns the option with the versions of the workflows that begin on a machine.
-func (w *world) startVersions(machine int) cajun.Option {
+func (w *history) startVersions(machine int) cajun.Option {
 	var options []cajun.Option
 	for i, method := range workflows() {
 		version := 0

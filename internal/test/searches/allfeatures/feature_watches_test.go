@@ -25,7 +25,7 @@ const (
 // Watches adds readers of values and of logs. Each result is also a transaction, so it must be stored, whole, and not older than the
 // one before.
 func (catalog) Watches() feature {
-	return feature{50, []promise{watchesAreWhole, watchesCatchUp, logsAreWhole}, func(w *world, r *rand.Rand) {
+	return feature{50, []promise{watchesAreWhole, watchesCatchUp, logsAreWhole}, func(w *history, r *rand.Rand) {
 		for range 1 + r.IntN(3) {
 			value := new(watcher)
 			log := new(logReader)
@@ -81,7 +81,7 @@ func (v *watcher) read(ctx context.Context, c *client) {
 	}
 }
 
-func (v *watcher) check(w *world) {
+func (v *watcher) check(w *history) {
 	if faults.HasStopped(v.node) || !w.expect(watchesCatchUp, v.last != nil, "a watch has had no result") {
 		return
 	}
@@ -134,7 +134,7 @@ func (l *logReader) read(ctx context.Context, c *client) {
 	}
 }
 
-func (l *logReader) check(w *world) {
+func (l *logReader) check(w *history) {
 	isDeleted := w.ttl > 0 || len(w.holds[l.key]) > 0 || slices.ContainsFunc(w.runs, func(r *run) bool { return r.key == l.key && r.deletes })
 	w.expect(logsAreWhole, l.restarts == 0 || isDeleted || w.mayBeStale, "the log of %s has begun anew without a deletion", l.key)
 	if want := w.store.states[l.key].GetLastEntry(); want != nil {

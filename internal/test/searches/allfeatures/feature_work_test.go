@@ -21,7 +21,7 @@ const (
 
 // Work checks what holds for messages, timers, elements of queues and processes alike.
 func (catalog) Work() feature {
-	return feature{100, []promise{workEnds, workStays, workWaits, noDeadLetters, noFalseAlarm}, func(w *world, _ *rand.Rand) {
+	return feature{100, []promise{workEnds, workStays, workWaits, noDeadLetters, noFalseAlarm}, func(w *history, _ *rand.Rand) {
 		w.inspections = append(w.inspections, func(ctx context.Context) {
 			letters, err := w.deadLetters(ctx)
 			w.locked(func() { w.expect(noDeadLetters, len(letters) == 0 && err == nil, "%+v, %v", letters, err) })
@@ -50,7 +50,7 @@ func (q *request) isOwed() bool {
 }
 
 // settle waits until the work has ended, and reports whether it has.
-func (w *world) settle() (hasEnded bool) {
+func (w *history) settle() (hasEnded bool) {
 	// quiet is above all pauses of retries and timers. Work that is missing gets the time of limit.
 	const quiet, limit = 6 * time.Second, 3 * time.Minute
 	for began, isOver := time.Now(), false; !isOver; {
@@ -66,7 +66,7 @@ func (w *world) settle() (hasEnded bool) {
 	return hasEnded
 }
 
-func (w *world) deadLetters(ctx context.Context) (all []cajun.DeadLetter, err error) {
+func (w *history) deadLetters(ctx context.Context) (all []cajun.DeadLetter, err error) {
 	for _, kind := range w.hostedKinds() {
 		for letter, err := range w.cluster.Client().DeadLetters(ctx, kind) {
 			if err != nil {

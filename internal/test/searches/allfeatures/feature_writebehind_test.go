@@ -32,7 +32,7 @@ const (
 func (catalog) WriteBehind() feature {
 	promises := []promise{durableSeesStored, durableIsWhole, storedInTime, onlyCrashesLose, lossIsSuffix, timersFollowState, failuresStayOut,
 		roomsCatchUp}
-	return feature{40, promises, func(w *world, r *rand.Rand) {
+	return feature{40, promises, func(w *history, r *rand.Rand) {
 		s := newRooms(w, []string{"a/room0", "c/room1"}[:1+r.IntN(2)])
 		w.rooms = s
 		w.desks = append(w.desks, s.keys...)
@@ -67,7 +67,7 @@ func (a *actor) Report(ctx context.Context, m *promisesv1.Request) (*promisesv1.
 
 // Tick compares its timer with the state. Its plan sets the next one, or none.
 func (a *actor) Tick(ctx context.Context, m *promisesv1.Request) error {
-	w := a.world()
+	w := a.history()
 	want := a.room.GetTimer()
 	r, err := a.handle(ctx, &promisesv1.Request{Plan: m.GetPlan()})
 	w.locked(func() {

@@ -116,7 +116,7 @@ func interrupt[Q, R any](ctx context.Context, lasts time.Duration, method func(c
 }
 
 // makeStep repeats a step for a cell until it is made.
-func (w *world) makeStep(ctx context.Context, key string, step *statev1.ImportStep) error {
+func (w *history) makeStep(ctx context.Context, key string, step *statev1.ImportStep) error {
 	return insist(func() error {
 		reply, err := serviceOf(w.cluster.Client()).Import(ctx, &adminv1.ImportRequest{Actors: []*adminv1.ActorSteps{
 			{Kind: kindOf(key), Key: key, Steps: []*statev1.ImportStep{step}}}})

@@ -31,7 +31,7 @@ func (q *request) handler() *run {
 }
 
 // pairs returns all work with each later request of its sender to the same actor, if both have run and count.
-func (w *world) pairs() iter.Seq2[*request, *request] {
+func (w *history) pairs() iter.Seq2[*request, *request] {
 	return func(yield func(a, b *request) bool) {
 		earlier := map[[2]string][]*request{}
 		for _, b := range w.requests {
@@ -55,19 +55,19 @@ func (w *world) pairs() iter.Seq2[*request, *request] {
 	}
 }
 
-func (w *world) expectOrder(p promise, a, b *request) {
+func (w *history) expectOrder(p promise, a, b *request) {
 	w.expect(p, a.handler().id < b.handler().id, "%v\nhas passed %v,\nwhose effect is at %v", b, a, a.handler().id)
 }
 
 // mayStepAside reports whether a message may have failed so often or for so long that later ones go on.
-func (w *world) mayStepAside(q *request) bool {
+func (w *history) mayStepAside(q *request) bool {
 	failures := q.failures + w.crashes
 	return failures >= 10 || (failures > 0 && w.timeOf(q.effect().id)-w.timeOf(q.began) >= time.Minute)
 }
 
 // isBehindFailure reports whether work has failed, or may have waited behind work of its sender that has. Calls and other sorts of work
 // pass it then. From the second one, a crash counts as a failure.
-func (w *world) isBehindFailure(q *request) bool {
+func (w *history) isBehindFailure(q *request) bool {
 	return w.crashes > 1 || slices.ContainsFunc(w.requests, func(failed *request) bool {
 		if failed.failures == 0 || !failed.isWork || failed.to != q.to || failed.began > q.ended || failed.sender() != q.sender() {
 			return false

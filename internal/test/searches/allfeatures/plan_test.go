@@ -38,7 +38,7 @@ func (p *plan) String() string {
 // A draft says where a plan will run, and so which steps it can have.
 type draft struct {
 	*rand.Rand
-	w *world
+	w *history
 	// actor runs the plan. It is empty for a client and its functions. chain has the actors that wait for it, and itself.
 	actor string
 	chain []string

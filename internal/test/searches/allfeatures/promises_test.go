@@ -76,14 +76,14 @@ func TestPromises(t *testing.T) {
 }
 
 func playSeed(t *testing.T, number uint64, choose func(string, bool) bool, sum *summary) {
-	var w *world
+	var w *history
 	defer func() {
 		if w == nil {
 			sum.numbers["histories that cajuntest has ended"]++
 			t.Logf("seed %d has ended early", number)
 		}
 	}()
-	w = playWatched(t, sum, func() *world { return newWorld(number, choose) })
+	w = playWatched(t, sum, func() *history { return newHistory(number, choose) })
 	sum.add(w)
 	for p, v := range w.broken {
 		if len(sum.seeds[p]) <= mostShown {
@@ -104,8 +104,8 @@ func featuresOf(t *testing.T, list string) []string {
 }
 
 // playWatched plays a history in fake time. If that stands still, the process ends, because nothing can stop the goroutines of a bubble.
-func playWatched(t *testing.T, sum *summary, create func() *world) *world {
-	var playing atomic.Pointer[world]
+func playWatched(t *testing.T, sum *summary, create func() *history) *history {
+	var playing atomic.Pointer[history]
 	ticker := time.NewTicker(time.Second)
 	dog := new(faults.Watchdog)
 	defer ticker.Stop()
@@ -129,7 +129,7 @@ func playWatched(t *testing.T, sum *summary, create func() *world) *world {
 }
 
 // save writes the whole timeline and an appendix into a file, and returns its name.
-func (w *world) save(appendix string) string {
+func (w *history) save(appendix string) string {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	text := w.String() + "\n"

@@ -37,7 +37,7 @@ func (r *report) expect(p promise, holds bool, format string, arguments ...any) 
 }
 
 // describe returns the text of a violation, and the events of its runs and requests with their causes, and all faults.
-func (w *world) describe(v violation) string {
+func (w *history) describe(v violation) string {
 	const mostRuns = 6
 	var shown []moment
 	var show func(any)
@@ -93,7 +93,7 @@ func newSummary() *summary {
 	return s
 }
 
-func (s *summary) add(w *world) {
+func (s *summary) add(w *history) {
 	s.numbers["histories"]++
 	s.numbers["histories that break a promise"] += min(1, len(w.broken))
 	for name, n := range w.numbers {

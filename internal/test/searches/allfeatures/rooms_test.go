@@ -37,7 +37,7 @@ const (
 
 // rooms has what is known about the rooms of a history. trace.mu guards it.
 type rooms struct {
-	w    *world
+	w    *history
 	keys []string
 	// visits has each run of a room, and all has them in their order.
 	visits map[*run]*visit
@@ -60,7 +60,7 @@ type visit struct {
 	stored          moment
 }
 
-func newRooms(w *world, keys []string) *rooms {
+func newRooms(w *history, keys []string) *rooms {
 	return &rooms{w: w, keys: keys, visits: map[*run]*visit{}, states: map[string]*promisesv1.RoomState{}, timers: map[string]int64{}}
 }
 

@@ -20,8 +20,8 @@ func TestSabotage(t *testing.T) {
 		workStays: sendTimes(0), storedOnce: sendTimes(2), messagesInOrder: sendBackwards,
 		failuresUndo: callOutside(true), allOrNothing: callOutside(false), serializable: readTwoMoments,
 	} {
-		w := playWatched(t, newSummary(), func() *world {
-			w := newWorld(1, func(name string, _ bool) bool {
+		w := playWatched(t, newSummary(), func() *history {
+			w := newHistory(1, func(name string, _ bool) bool {
 				return slices.Contains([]string{"calls", "transactions", "work", "messages"}, name)
 			})
 			w.clients, w.operations = 1, []func(context.Context, *client){operation}

@@ -23,7 +23,7 @@ import (
 //
 // A cell has its latest run in its state, and that run knows the one before. A run that leaves no state adds a proof to its commit.
 type store struct {
-	w *world
+	w *history
 	// guards can refuse commits, and observers see those that are stored. Both run with the locked trace.
 	guards    []func([]state.Commit) error
 	observers []func(state.Commit, moment)

@@ -57,7 +57,7 @@ type request struct {
 type run struct {
 	// id is the moment of its begin.
 	id, ended moment
-	w         *world
+	w         *history
 	caller    cajun.Caller
 	// actor is nil and key is empty for a function of a client.
 	actor  *actor

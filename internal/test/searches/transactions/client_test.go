@@ -22,7 +22,7 @@ import (
 const maxAttempts = 3
 
 // perform runs an operation on random nodes, and records it.
-func (w *world) perform(op operation, r *rand.Rand) *entry {
+func (w *historyCluster) perform(op operation, r *rand.Rand) *entry {
 	e := w.recorder.add(op)
 	for i := range maxAttempts {
 		a := w.attempt(e, w.liveNode(r), i == 0)
@@ -34,7 +34,7 @@ func (w *world) perform(op operation, r *rand.Rand) *entry {
 }
 
 // attempt makes one call. Only the first attempt of an operation can have a short deadline.
-func (w *world) attempt(e *entry, node int, first bool) *attempt {
+func (w *historyCluster) attempt(e *entry, node int, first bool) *attempt {
 	ctx, giveUp := context.WithTimeout(context.Background(), longDeadline)
 	defer giveUp()
 	if first {
@@ -50,7 +50,7 @@ func (w *world) attempt(e *entry, node int, first bool) *attempt {
 	return a
 }
 
-func (w *world) execute(ctx context.Context, node int, op operation) result {
+func (w *historyCluster) execute(ctx context.Context, node int, op operation) result {
 	// All attempts with one idempotency key must have the same request. Inner calls have positive numbers.
 	from := w.cluster.Node(node)
 	r := &historiesv1.Request{Plan: op.Root.ID, Call: -op.Root.ID, Hint: w.workload.hint(op.Root)}
@@ -80,7 +80,7 @@ func (w *world) execute(ctx context.Context, node int, op operation) result {
 }
 
 // atomically runs a plan as the function of Atomically, or of Preview. A panic of the function counts like its error.
-func (w *world) atomically(ctx context.Context, a *actor, r *historiesv1.Request, isPreview bool) (res result) {
+func (w *historyCluster) atomically(ctx context.Context, a *actor, r *historiesv1.Request, isPreview bool) (res result) {
 	defer func() {
 		if p := recover(); p != nil {
 			planned, ok := p.(plannedPanic)
@@ -135,7 +135,7 @@ func resultOf(views []view, err error, isOwn bool) result {
 }
 
 // snapshot makes the reads of a plan with one query.
-func (w *world) snapshot(ctx context.Context, from *cajun.Node, root *step) (view, error) {
+func (w *historyCluster) snapshot(ctx context.Context, from *cajun.Node, root *step) (view, error) {
 	var keys []string
 	for _, s := range root.Steps {
 		keys = append(keys, w.address(s.Key))

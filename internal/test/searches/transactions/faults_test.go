@@ -51,7 +51,7 @@ func longestCalm(faults []*fault, from, to time.Duration) (longest time.Duration
 
 // disturb causes faults until ctx ends. After each round of faults, it waits for all calls that may have noticed them. So the next
 // round can neither hide nor end a hang.
-func (w *world) disturb(ctx context.Context) {
+func (w *historyCluster) disturb(ctx context.Context) {
 	r := rand.New(rand.NewPCG(w.Seed, 2))
 	for len(w.Faults) > 0 && sleep.For(ctx, w.someCommits(r, 10)) {
 		w.round(ctx, r)
@@ -63,12 +63,12 @@ func (w *world) disturb(ctx context.Context) {
 	}
 }
 
-func (w *world) someCommits(r *rand.Rand, n int64) time.Duration {
+func (w *historyCluster) someCommits(r *rand.Rand, n int64) time.Duration {
 	return time.Duration(r.Int64N(n * int64(w.Commit+w.Delay)))
 }
 
 // round causes one fault. Faults of the link and of the store can accompany it.
-func (w *world) round(ctx context.Context, r *rand.Rand) {
+func (w *historyCluster) round(ctx context.Context, r *rand.Rand) {
 	kind := pick(r, w.Faults...)
 	has := func(k faults.Kind) bool { return kind == k || (slices.Contains(w.Faults, k) && r.IntN(2) == 0) }
 	noisyLink := kind != faults.Drain && has(faults.Link)
@@ -104,7 +104,7 @@ func (w *world) round(ctx context.Context, r *rand.Rand) {
 
 // awaitReturn waits until a root returns that has called an actor of another node. It returns both nodes. It prefers roots
 // that hold several locks.
-func (w *world) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int, ok bool) {
+func (w *historyCluster) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int, ok bool) {
 	for timeout := time.After(time.Second); ; {
 		select {
 		case <-ctx.Done():
@@ -130,7 +130,7 @@ func (w *world) awaitReturn(ctx context.Context, r *rand.Rand) (root, called int
 }
 
 // strike causes a fault of a node or of its link, and ends it.
-func (w *world) strike(f faults.Fault) {
+func (w *historyCluster) strike(f faults.Fault) {
 	detail := fmt.Sprint("node ", f.Node)
 	if isCut(f.Kind) {
 		detail += fmt.Sprint(" to node ", f.Other)
@@ -154,7 +154,7 @@ func (w *world) strike(f faults.Fault) {
 }
 
 // liveNode returns a random node. It prefers those that run.
-func (w *world) liveNode(r *rand.Rand) int {
+func (w *historyCluster) liveNode(r *rand.Rand) int {
 	node := r.IntN(w.Nodes)
 	if w.killed.Load() == w.cluster.Node(node) || faults.HasStopped(w.cluster.Node(node)) {
 		return (node + 1) % w.Nodes

@@ -57,7 +57,7 @@ func (d *database) readAll(ctx context.Context, c collection) (rows []state.Row,
 }
 
 // compareStored puts the lists in rows into the history, and notes each collection whose stored rows are not those of its map.
-func (w *world) compareStored(ctx context.Context, h *history, states states) error {
+func (w *historyCluster) compareStored(ctx context.Context, h *history, states states) error {
 	stored, err := w.database.storedRows(ctx)
 	if err != nil {
 		return err

@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/sessionid"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	promisesv1 "github.com/cajun-go/cajun/internal/test/support/gen/promises/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/randomprocess"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
@@ -25,8 +26,8 @@ import (
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 
-// A world is the cluster of one history, with all that is known about it.
-type world struct {
+// A history is one random run of a cluster, with all that is known about it.
+type history struct {
 	trace
 	parts
 	*report
@@ -83,10 +84,10 @@ type world struct {
 // operationsPerHistory is small, because many short histories try more mixtures than few long ones, and are easier to read.
 const operationsPerHistory = 80
 
-// newWorld draws the settings and the features of a history. It takes a feature if choose returns true.
-func newWorld(number uint64, choose func(name string, isDrawn bool) bool) *world {
+// newHistory draws the settings and the features of a history. It takes a feature if choose returns true.
+func newHistory(number uint64, choose func(name string, isDrawn bool) bool) *history {
 	r := rand.New(rand.NewPCG(number, 0))
-	w := &world{report: newReport(), seed: number, has: map[string]bool{}, stores: faults.NewStores(seed.New(number, 1)),
+	w := &history{report: newReport(), seed: number, has: map[string]bool{}, stores: faults.NewStores(seed.New(number, 1)),
 		nodes: faults.Pick(r, 1, 2, 2, 3, 3), clients: 2 + r.IntN(7), depth: faults.Pick(r, 2, 3, 3), provesBySQL: r.IntN(2) == 0,
 		commit: faults.Pick(r, 400*time.Microsecond, 2*time.Millisecond, 8*time.Millisecond),
 		delay:  faults.Pick(r, 0, 100*time.Microsecond, time.Millisecond)}
@@ -106,13 +107,13 @@ func newWorld(number uint64, choose func(name string, isDrawn bool) bool) *world
 	return w
 }
 
-func (w *world) String() string {
+func (w *history) String() string {
 	return fmt.Sprintf("seed %d: %d nodes, %d clients, commits of %v, delays of %v, %v, neutral options %v", w.seed, w.nodes, w.clients,
 		w.commit, w.delay, slices.Sorted(maps.Keys(w.has)), w.neutral)
 }
 
 // isCalm reports whether the history has no faults.
-func (w *world) isCalm() bool { return w.disturb == nil }
+func (w *history) isCalm() bool { return w.disturb == nil }
 
 // A client makes one operation after the other, through the node of one machine.
 type client struct {
@@ -121,7 +122,7 @@ type client struct {
 	number, machine int
 }
 
-func (w *world) newClient(number int) *client {
+func (w *history) newClient(number int) *client {
 	r := rand.New(rand.NewPCG(w.seed, uint64(100+number)))
 	machine := r.IntN(w.nodes+1) - 1
 	if w.has["sessions"] && number%2 == 0 {
@@ -137,7 +138,7 @@ func (c *client) node() *cajun.Node {
 	return c.w.cluster.Node(c.machine)
 }
 
-func (c *client) sign(q *request) (*world, cajun.Caller) {
+func (c *client) sign(q *request) (*history, cajun.Caller) {
 	node := c.node()
 	q.client, q.session = c, sessionid.First(node.ID()) // a client that joins again is the same sender
 	return c.w, node
@@ -146,7 +147,7 @@ func (c *client) sign(q *request) (*world, cajun.Caller) {
 func (*client) mark(context.Context) error { return nil }
 
 // play runs the history, and checks it.
-func (w *world) play(t *testing.T) {
+func (w *history) play(t *testing.T) {
 	w.newFolder = t.TempDir
 	w.startNodes(t)
 	ctx, stop := context.WithCancel(t.Context())
@@ -187,7 +188,7 @@ func (w *world) play(t *testing.T) {
 	w.numbers["runs of handlers"], w.numbers["failed requests of stores"] = len(w.runs), w.stores.Failed()
 }
 
-func (w *world) startNodes(t *testing.T) {
+func (w *history) startNodes(t *testing.T) {
 	metadata := memmeta.New()
 	connection := w.stores.Connect()
 	w.metadata = metadata
@@ -200,7 +201,7 @@ func (w *world) startNodes(t *testing.T) {
 	random := seed.New(w.seed, 2)
 	w.drawNeutral(t, random)
 	w.cluster = cajuntest.Start(t, 0, cajun.WithState(connection.State(w.store.open())), cajun.WithMetadata(connection.Metadata(metadata)),
-		cajun.WithLogger(slog.New(slog.DiscardHandler)), w.neutral[0].Options(random))
+		harness.Quiet(), w.neutral[0].Options(random))
 	for i := range w.nodes {
 		log := slog.New(slog.NewTextHandler(logWriter{w}, &slog.HandlerOptions{Level: slog.LevelWarn}))
 		w.cluster.Add(w.hosts(i), cajun.Options(w.options...), cajun.WithLogger(log), cajun.WithLoggedKeys(), w.neutral[1+i].Options(random))
@@ -211,7 +212,7 @@ func (w *world) startNodes(t *testing.T) {
 }
 
 // drawNeutral draws the options that must change nothing. In half of the histories the machines differ, as during a deployment.
-func (w *world) drawNeutral(t *testing.T, r seed.Random) {
+func (w *history) drawNeutral(t *testing.T, r seed.Random) {
 	w.neutral = make([]neutral.Set, 1+w.nodes)
 	w.neutral[0] = neutral.Draw(t, r)
 	if r.IntN(2) == 0 {
@@ -223,7 +224,7 @@ func (w *world) drawNeutral(t *testing.T, r seed.Random) {
 }
 
 // logWriter puts the warnings of nodes into the timeline.
-type logWriter struct{ w *world }
+type logWriter struct{ w *history }
 
 func (l logWriter) Write(line []byte) (int, error) {
 	_, text, _ := bytes.Cut(bytes.TrimSpace(line), []byte(" "))
@@ -232,7 +233,7 @@ func (l logWriter) Write(line []byte) (int, error) {
 }
 
 // load runs the clients and the faults, and waits for their end.
-func (w *world) load(ctx context.Context) {
+func (w *history) load(ctx context.Context) {
 	w.isLoaded.Store(true)
 	loaded, stop := context.WithCancel(ctx)
 	var clients, all sync.WaitGroup

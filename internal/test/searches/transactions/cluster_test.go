@@ -27,8 +27,8 @@ import (
 // settleTime is how long messages and timers may take after the load. It is above the longest pause between two runs of a message.
 const settleTime = 3 * time.Minute
 
-// A world is the cluster of one history.
-type world struct {
+// A historyCluster is the cluster that records one history, with its clients and faults.
+type historyCluster struct {
 	settings
 	cluster  *cajuntest.Cluster
 	database *database
@@ -45,7 +45,7 @@ type world struct {
 func record(t *testing.T, s settings, on state.Store, load, probes []operation, dog *faults.Watchdog) (h *history, hang string) {
 	h = &history{Settings: s}
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, h, on, newWorkload(slices.Concat(load, probes), s), &dog.Stalled)
+		w := startCluster(t, h, on, newWorkload(slices.Concat(load, probes), s), &dog.Stalled)
 		ctx, stop := context.WithCancel(t.Context())
 		var observer sync.WaitGroup
 		defer observer.Wait()
@@ -69,9 +69,9 @@ func record(t *testing.T, s settings, on state.Store, load, probes []operation, 
 	return h, hang
 }
 
-func newWorld(t *testing.T, h *history, on state.Store, load *workload, stalled *atomic.Bool) *world {
+func startCluster(t *testing.T, h *history, on state.Store, load *workload, stalled *atomic.Bool) *historyCluster {
 	s := h.Settings
-	w := &world{settings: s, workload: load, stores: faults.NewStores(seed.New(s.Seed, 300)),
+	w := &historyCluster{settings: s, workload: load, stores: faults.NewStores(seed.New(s.Seed, 300)),
 		database: &database{inner: on, rows: s.Rows, stalled: stalled, written: map[collection]bool{}}}
 	w.stores.SetPace(s.Commit, s.Load)
 	if on == nil {
@@ -98,7 +98,7 @@ func newWorld(t *testing.T, h *history, on state.Store, load *workload, stalled 
 }
 
 // runLoad runs the operations with faults. It returns when all operations and all faults have ended.
-func (w *world) runLoad(ctx context.Context, load []operation) {
+func (w *historyCluster) runLoad(ctx context.Context, load []operation) {
 	ctx, stop := context.WithCancel(ctx)
 	var clients sync.WaitGroup
 	defer clients.Wait()
@@ -128,7 +128,7 @@ func (w *world) runLoad(ctx context.Context, load []operation) {
 }
 
 // observe tells the watchdog that the fake time passes, until ctx ends. It returns a description of the first hang.
-func (w *world) observe(ctx context.Context, dog *faults.Watchdog) (hang string) {
+func (w *historyCluster) observe(ctx context.Context, dog *faults.Watchdog) (hang string) {
 	for sleep.For(ctx, 20*time.Millisecond) {
 		w.recorder.giveUpLost()
 		dog.Beats.Add(1)
@@ -144,7 +144,7 @@ func (w *world) observe(ctx context.Context, dog *faults.Watchdog) (hang string)
 }
 
 // settle waits until all messages and timers are handled, at most for settleTime. It puts the stored states into the history.
-func (w *world) settle(t *testing.T, h *history) {
+func (w *historyCluster) settle(t *testing.T, h *history) {
 	for began := time.Now(); ; {
 		time.Sleep(100*time.Millisecond + time.Since(began)/2)
 		w.injector.Revive()
