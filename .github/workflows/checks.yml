@@ -74,8 +74,7 @@ jobs:
         with:
           init-shell: none
           generate-run-shell: false
-      - if: matrix.check == 'gate' || matrix.check == 'browser' || matrix.check == 'clients' || matrix.check == 'site'
-        uses: actions/setup-node@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - if: matrix.check == 'languages' || matrix.check == 'adapters-kafka'

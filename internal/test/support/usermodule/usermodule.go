@@ -77,19 +77,17 @@ func (f *Folder) WithPath(dir string) {
 	f.Set("PATH", dir+string(filepath.ListSeparator)+path)
 }
 
-// WithBuf adds the buf of tools/go.mod to the user's PATH. Compiling it takes minutes, so the test is skipped unless
-// everything runs.
+// WithBuf adds the buf of tools/go.mod to the user's PATH. It comes from npm, so the test is skipped unless everything runs.
 func (f *Folder) WithBuf() {
 	f.t.Helper()
-	thorough.Only(f.t, "compiling buf takes minutes")
-	cmd := exec.Command("go", "tool", "-modfile=tools/go.mod", "-n", "buf")
-	cmd.Dir = Checkout(f.t)
+	thorough.Only(f.t, "it needs npm for buf")
+	cmd := exec.Command(filepath.Join(Checkout(f.t), ".ci", "buf"), "-n")
 	var messages strings.Builder // with an empty cache, these list the downloads
 	cmd.Stderr = &messages
 	out, err := cmd.Output()
 	binary := strings.TrimSpace(string(out))
 	if _, missing := os.Stat(binary); err != nil || missing != nil {
-		f.t.Fatalf("buf is not available (go tool -modfile=tools/go.mod buf): %v\n%s%s", err, &messages, out)
+		f.t.Fatalf("buf is not available (.ci/buf): %v\n%s%s", err, &messages, out)
 	}
 	bin := f.t.TempDir()
 	if err := os.Symlink(binary, filepath.Join(bin, "buf")); err != nil {
