@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file tests what follows a cancellation or a compensation.
@@ -20,7 +20,7 @@ func TestCancellationAwaitsDeafStep(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
-				c := neutral.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
+				c := harness.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
 					if n.GetValue() == 2 {
 						return d.step(p, "next", 0)
 					}
@@ -49,25 +49,15 @@ func TestCancellationAwaitsDeafStep(t *testing.T) {
 	}
 }
 
-// logDiary takes the lines of a log.
-type logDiary struct{ diary }
-
-func (d *logDiary) Write(line []byte) (int, error) {
-	d.write(string(line), string(line))
-	return len(line), nil
-}
-
 func TestCompensatedErrorIsLogged(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
-		log := new(logDiary)
+		log := new(harness.Log)
 		startOne(t, func(p *process) error {
 			p.Compensate(func(*process) error { return nil })
 			return failWith(p, "charge", cajun.Final(errBusy))
 		}, mode, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 		time.Sleep(time.Minute)
-		log.mu.Lock()
-		defer log.mu.Unlock()
-		if text := fmt.Sprint(log.names); strings.Count(text, "its compensations have run") != 1 || !strings.Contains(text, "error=429") {
+		if text := log.String(); strings.Count(text, "its compensations have run") != 1 || !strings.Contains(text, "error=429") {
 			t.Errorf("the log is %s", text)
 		}
 	})

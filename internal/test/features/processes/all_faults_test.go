@@ -46,7 +46,7 @@ func TestBranchesWithFaults(t *testing.T) {
 					return setEnd(p, 1)
 				}, mode)
 				c.Advance(90 * time.Minute)
-				crash(c)
+				c.Crash(0)
 				c.Advance(day)
 				time.Sleep(5 * time.Second)
 				answer(t, pid, true)

@@ -13,6 +13,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -52,7 +53,7 @@ func TestAllWithLimit(t *testing.T) {
 			return errors.Join(err, setEnd(p, sum))
 		}, mode)
 		time.Sleep(3 * time.Second)
-		crash(c)
+		c.Crash(0)
 		if got := await(t, pid, "end").GetNumberValue(); got != 40425 || most.Load() > 4 || most.Load() < 2 {
 			t.Errorf("the sum is %v, and %d steps have run at once", got, most.Load())
 		}
@@ -169,7 +170,7 @@ func TestMistakesWithAll(t *testing.T) {
 		"Continue has got":        func(p *process) error { return p.Continue(new(wrappedBool)) },
 	} {
 		t.Run(want, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				c, _ := startOne(t, code)
 				if l := letter(t, c); !strings.Contains(l.Reason, want) {
 					t.Errorf("the reason is %q", l.Reason)
@@ -198,7 +199,7 @@ func TestStepOptions(t *testing.T) {
 			return errors.Join(s.failing(p, "other", 4, time.Second), setEnd(p, fmt.Sprint(connect.CodeOf(step), errors.Is(step, errBusy), turn != nil)))
 		}, mode)
 		s.want(t, 1500*time.Millisecond, map[string]int{"step": 1})
-		crash(c)
+		c.Crash(0)
 		if got := await(t, pid, "end").GetStringValue(); got != "unavailable true true" {
 			t.Errorf("the code has got %q", got)
 		}

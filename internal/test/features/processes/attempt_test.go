@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -36,7 +37,7 @@ func TestGiveUp(t *testing.T) {
 			return setEnd(p, fmt.Sprint(hotel, ", ", turn))
 		}, mode)
 		c.Advance(30 * time.Minute)
-		crash(c)
+		c.Crash(0)
 		c.Advance(40 * time.Minute)
 		if got := await(t, pid, "end").GetStringValue(); got != "unknown: true after 1h0m0s, unknown: attempt 3" {
 			t.Error(got)
@@ -56,7 +57,7 @@ func TestStepIgnoresContext(t *testing.T) {
 			return errors.Join(err, setEnd(p, n))
 		}, mode)
 		time.Sleep(5 * time.Minute)
-		until(t, "the failure", func() bool { return strings.Contains(failure(t, c, pid), "its timeout of 5m0s") })
+		harness.Until(t, time.Minute, "the failure", func() bool { return strings.Contains(failure(t, c, pid), "its timeout of 5m0s") })
 		close(late)
 		if got := await(t, pid, "end").GetNumberValue(); got != 2 {
 			t.Errorf("the result is of attempt %v", got)
@@ -107,7 +108,7 @@ func TestCrashesAreAttempts(t *testing.T) {
 		}, mode)
 		for range 3 {
 			<-begun
-			crash(c)
+			c.Crash(0)
 		}
 		if got := await(t, pid, "end").GetNumberValue(); got != 1 {
 			t.Errorf("the next step has begun with attempt %v", got)
@@ -132,7 +133,7 @@ func TestRetriesAfterCrash(t *testing.T) {
 		})
 	})
 	<-begun
-	crash(c)
+	c.Crash(0)
 	c.Advance(day + time.Minute)
 	letter(t, c)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file has compensations that delete the actor before other compensations of the same process.
@@ -35,7 +36,7 @@ func TestDeleteBeforeOwnCompensation(t *testing.T) {
 					cancelOrder(t, pid)
 				}
 				d.want(t, 5*time.Second, "flight")
-				crash(c)
+				c.Crash(0)
 				d.want(t, time.Minute, "flight, undo flight")
 				if s := stateOf(t, pid); len(s.GetFields()) > 0 {
 					t.Errorf("the actor is not deleted: %v", s)
@@ -47,7 +48,7 @@ func TestDeleteBeforeOwnCompensation(t *testing.T) {
 
 // TestDeleteInCompensationOfBranch has a process that may go on after its branch, so the deletion cannot wait for its end.
 func TestDeleteInCompensationOfBranch(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		c, pid := startOne(t, func(p *process) error {
 			return errors.Join(d.book(p, "flight", 0), cajun.All(p, "all", 0, func(p *process) error { p.Compensate(deleteOrder); return errBusy }))
@@ -64,7 +65,7 @@ func TestDeleteInCompensationOfBranch(t *testing.T) {
 }
 
 func TestDeleteBesideFailedProcess(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		_, pid := startOne(t, func(p *process) error { return errors.Join(d.book(p, "flight", 0), errBusy) })
 		d.want(t, time.Second, "flight")
@@ -79,7 +80,7 @@ func TestDeleteBesideFailedProcess(t *testing.T) {
 func TestDeleteAfterErrorOfBranch(t *testing.T) {
 	for _, in := range []string{"All", "First"} {
 		t.Run(in, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				c := startAgents(t, func(p *process, _ int64) (int64, error) {
 					return 0, surroundings()[in](p, func(p *process) error {
@@ -116,7 +117,7 @@ func TestDeleteAfterErrorOfBranch(t *testing.T) {
 				}
 				d.want(t, 30*time.Second, "undo, a, b")
 				wantState(true)
-				restart(c, pid)
+				crashOwner(c, pid)
 				d.want(t, 5*time.Minute, "undo, a, b, other")
 				wantState(false)
 			})

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file cancels processes whose code has not begun. Their compensations may take back what a handler has done.
@@ -33,7 +33,7 @@ func (d *diary) bookRequest(p *process, n *wrappedInt) error {
 func TestCancelInTurnOfStart(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
-		c := neutral.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+		c := harness.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 			cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
 				own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
 				return n, errors.Join(own.Fulfil(ctx, number(1)), cajun.Cancel(ctx, own.Fulfil), own.Fulfil(ctx, number(2)))
@@ -49,10 +49,10 @@ func TestCancelInTurnOfStart(t *testing.T) {
 func TestCancelOfRetriedStart(t *testing.T) {
 	for name, wait := range map[string]time.Duration{"message": time.Millisecond, "dead letter": 2 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				var isOpen atomic.Bool
 				d := new(diary)
-				c := neutral.Start(t, 1, host(d.bookRequest), cajun.WithInbound(func(next cajun.Invoker) cajun.Invoker {
+				c := harness.Start(t, 1, host(d.bookRequest), cajun.WithInbound(func(next cajun.Invoker) cajun.Invoker {
 					return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 						if _, starts := req.(*wrappedInt); starts && !isOpen.Load() {
 							return nil, errBusy
@@ -67,7 +67,7 @@ func TestCancelOfRetriedStart(t *testing.T) {
 				if _, err := remove.Call(t.Context(), pid, new(wrappedBool)); !strings.Contains(fmt.Sprint(err), "would lose its compensations") {
 					t.Errorf("the deletion returns %v", err)
 				}
-				crash(c)
+				c.Crash(0)
 				isOpen.Store(true)
 				d.want(t, 5*time.Minute, "undo 1")
 			})
@@ -88,7 +88,7 @@ func TestCancelOnWayToQueue(t *testing.T) {
 	type text = wrapperspb.StringValue
 	for _, starts := range []int{1, 14} {
 		t.Run(fmt.Sprint(starts), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				kind := &cajun.Kind{Name: "shop.v1.Job", Delivery: cajun.ExactlyOnce}
 				run := cajun.NewOneWay[*text](kind, "Run", cajun.MethodOptions{Queue: new(cajun.QueueOptions)})
@@ -104,7 +104,7 @@ func TestCancelOnWayToQueue(t *testing.T) {
 				spawn := func(self *cajun.Self, _ *text) (*eager, error) {
 					return &eager{jobPid{cajun.NewPid(self, kind, "a"), run}, start}, nil
 				}
-				c := neutral.Start(t, 1, cajun.HostWithState(kind, spawn,
+				c := harness.Start(t, 1, cajun.HostWithState(kind, spawn,
 					cajun.HandleProcess(run, func(p *cajun.Process[*eager], _ *text) error {
 						note := func(p *cajun.Process[*eager], name string) error {
 							return p.Step(name, func(_ context.Context, key string) error { d.write(name, key); return nil })
@@ -129,7 +129,7 @@ func TestDeleteBeforeCancelledLine(t *testing.T) {
 		t.Run(fmt.Sprint(deleters), func(t *testing.T) {
 			inBothModes(t, func(t *testing.T, mode cajun.Option) {
 				d := new(diary)
-				c := neutral.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
+				c := harness.Start(t, 1, mode, host(func(p *process, n *wrappedInt) error {
 					if n.GetValue() < deleters {
 						p.Compensate(deleteOrder)
 					}
@@ -142,7 +142,7 @@ func TestDeleteBeforeCancelledLine(t *testing.T) {
 				}
 				cancelOrder(t, pid)
 				d.want(t, 15*time.Second, "undo 0")
-				crash(c)
+				c.Crash(0)
 				d.want(t, time.Minute, "undo 0, undo 1, undo 2")
 				if s := stateOf(t, pid); len(s.GetFields()) > 0 {
 					t.Errorf("the actor is not deleted: %v", s)
@@ -154,7 +154,7 @@ func TestDeleteBeforeCancelledLine(t *testing.T) {
 
 // TestTickBehindCancelledTick checks that a cancelled process which waits for its turn does not stand for a later tick of its timer.
 func TestTickBehindCancelledTick(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		_, pid := start(t, d.bookRequest)
 		tick(t, pid, 1)
@@ -168,9 +168,9 @@ func TestTickBehindCancelledTick(t *testing.T) {
 func TestUnscheduleAfterCancel(t *testing.T) {
 	for _, before := range []int{1, 13} {
 		t.Run(fmt.Sprint(before), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				c := neutral.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+				c := harness.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 					cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
 						own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
 						return n, errors.Join(cajun.Cancel(ctx, own.Fulfil), cajun.Unschedule(ctx, own, "t"))
@@ -203,9 +203,9 @@ func TestCancelBehindSendAll(t *testing.T) {
 	const onlyCancel, sendAndCancel, onlySend = 0, 1, 2
 	for _, start := range []string{"message", "SendAll", "none"} {
 		t.Run(start, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				c := neutral.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+				c := harness.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 					cajun.Handle(halt, func(o *order, ctx context.Context, n *wrappedInt) (_ *wrappedInt, err error) {
 						own := orderPid{cajun.NewPid(o.self, orders, o.self.Key())}
 						if n.GetValue() != onlyCancel {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -33,9 +33,9 @@ func loadCancelled(ctx context.Context, a state.Actor, fence state.Fence, next s
 
 // TestHandlerDoesNotRunCancelledStart deploys a handler in the place of a process. It could not obey the cancellation.
 func TestHandlerDoesNotRunCancelledStart(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := statetest.Wrap(memstate.New(), statetest.Hooks{Load: loadCancelled})
-		c := neutral.Start(t, 0, cajun.WithState(store))
+		c := harness.Start(t, 0, cajun.WithState(store))
 		hostWith := func(handle func() error) cajun.Option {
 			return cajun.HostWithState(orders, newOrder, cajun.HandleOneWay(fulfil, func(*order, context.Context, *wrappedInt) error { return handle() }))
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file cancels in the handler of a message, while starts wait behind that message.
@@ -27,7 +27,7 @@ const (
 func startRevoking(t *testing.T, d *diary, send func(context.Context, orderPid) error) orderPid {
 	own := func(o *order) orderPid { return orderPid{cajun.NewPid(o.self, orders, o.self.Key())} }
 	hasFailed := false
-	c := neutral.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
+	c := harness.Start(t, 1, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, d.bookRequest),
 		cajun.HandleOneWay(revoke, func(o *order, ctx context.Context, n *wrappedInt) (err error) {
 			if n.GetValue() != revokeAtOnce && !hasFailed {
 				hasFailed = true
@@ -69,7 +69,7 @@ func TestCancelKeepsOrderOfSender(t *testing.T) {
 		"own SendAll, accepted": {bySendAll, true, revokeInRetry, "undo 1, 2"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				var err error
 				d := new(diary)
 				pid := startRevoking(t, d, func(ctx context.Context, own orderPid) error { return c.send(ctx, own, c.how) })

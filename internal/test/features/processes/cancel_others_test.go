@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -20,7 +20,7 @@ import (
 
 // This file has cancellations in actors with several processes or dead letters.
 
-func resendAgents(t *testing.T, c *cajuntest.Cluster) (count int) {
+func resendAgents(t *testing.T, c *harness.World) (count int) {
 	t.Helper()
 	for l, err := range c.Client().DeadLetters(t.Context(), agents.Name) {
 		count++
@@ -70,7 +70,7 @@ func TestDeleteBesideOtherCompensations(t *testing.T) {
 						t.Fatal(err)
 					}
 					d.want(t, 10*time.Second, "")
-					restart(c, pid)
+					crashOwner(c, pid)
 					resendAgents(t, c)
 					s.want(t, 2*time.Minute, map[string]int{"0": 1, "1": 1, "2": 1})
 					if used := later(t.Context(), pid.Plan, 0)(); used != "0" {
@@ -86,7 +86,7 @@ func TestDeleteBesideOtherCompensations(t *testing.T) {
 func TestCancelReachesArchive(t *testing.T) {
 	for _, way := range []string{"program", "handler"} {
 		t.Run(way, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				const n = journal.ResidentDeadProcesses + journal.MaxChanges
 				s := newServices()
 				isMended := new(atomic.Bool)
@@ -104,7 +104,7 @@ func TestCancelReachesArchive(t *testing.T) {
 				}
 				s.want(t, 10*time.Second, map[string]int{"charged false": n})
 				cancellations()[way].cancel(t, c, pid)
-				crash(c)
+				c.Crash(0)
 				begin(t, pid, 1)
 				s.want(t, 10*time.Second, map[string]int{"charged false": n + 1})
 				isMended.Store(true)
@@ -122,7 +122,7 @@ func TestCancelReachesArchive(t *testing.T) {
 
 // TestStartWaitsWhileCancelReadsArchive makes these reads slow, as many dead letters do. See docs/known-issues.md.
 func TestStartWaitsWhileCancelReadsArchive(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const n = journal.ResidentDeadProcesses + journal.MaxChanges // it takes several reads
 		var isSlow atomic.Bool
 		store := statetest.Wrap(memstate.New(), statetest.Hooks{Before: func(_ context.Context, call statetest.Call) error {

@@ -12,10 +12,9 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file has cancellations that meet dead letters, queues and Continue.
@@ -34,7 +33,7 @@ func declinedOnce(s *services, d *diary) func(*process) error {
 	}
 }
 
-func resendAll(t *testing.T, c *cajuntest.Cluster) {
+func resendAll(t *testing.T, c *harness.World) {
 	for l, err := range c.Client().DeadLetters(t.Context(), orders.Name) {
 		if err == nil {
 			err = c.Client().Resend(t.Context(), l)
@@ -286,7 +285,7 @@ func TestDeleteDuringCompensation(t *testing.T) {
 func TestCancelDuringContinue(t *testing.T) {
 	inBothModes(t, func(t *testing.T, mode cajun.Option) {
 		d := new(diary)
-		c := neutral.Start(t, 1, mode, cajun.HostWithState(orders, newOrder,
+		c := harness.Start(t, 1, mode, cajun.HostWithState(orders, newOrder,
 			cajun.HandleProcess(fulfil, func(p *process, n *wrappedInt) error {
 				p.Sleep("round", time.Second)
 				return cmp.Or(d.book(p, "flight", 10*time.Second), p.Continue(n))

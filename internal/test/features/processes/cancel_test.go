@@ -13,11 +13,10 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -75,7 +74,7 @@ func (d *diary) want(t *testing.T, after time.Duration, want string) {
 	}
 }
 
-func wantNoProcess(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) {
+func wantNoProcess(t *testing.T, c *harness.World, pid cajun.Pid) {
 	t.Helper()
 	r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: pid.Key()})
 	for _, p := range r.GetProcesses() {
@@ -91,10 +90,10 @@ func wantNoProcess(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) {
 // cancellations has each way to cancel code: what runs it, and what cancels it at once, if anything must.
 func cancellations() map[string]struct {
 	run    func(p *process, code func(*process) error) error
-	cancel func(*testing.T, *cajuntest.Cluster, cajun.Pid)
+	cancel func(*testing.T, *harness.World, cajun.Pid)
 } {
 	whole := func(p *process, code func(*process) error) error { return code(p) }
-	stop := func(t *testing.T, _ *cajuntest.Cluster, pid cajun.Pid) { answer(t, pid, true) }
+	stop := func(t *testing.T, _ *harness.World, pid cajun.Pid) { answer(t, pid, true) }
 	first := func(other func(*process) error) func(*process, func(*process) error) error {
 		return func(p *process, code func(*process) error) error {
 			_, err := cajun.First(p, "work", code, other)
@@ -103,22 +102,22 @@ func cancellations() map[string]struct {
 	}
 	return map[string]struct {
 		run    func(*process, func(*process) error) error
-		cancel func(*testing.T, *cajuntest.Cluster, cajun.Pid)
+		cancel func(*testing.T, *harness.World, cajun.Pid)
 	}{
 		"stop":       {first(stopped), stop},
-		"time limit": {first(func(p *process) error { p.Sleep("limit", 5*time.Second); return nil }), func(*testing.T, *cajuntest.Cluster, cajun.Pid) {}},
+		"time limit": {first(func(p *process) error { p.Sleep("limit", 5*time.Second); return nil }), func(*testing.T, *harness.World, cajun.Pid) {}},
 		"failed sibling": {func(p *process, code func(*process) error) error {
 			if err := cajun.All(p, "work", 0, code, func(p *process) error { return errors.Join(stopped(p), errBusy) }); !errors.Is(err, errBusy) {
 				return fmt.Errorf("All has returned %v", err)
 			}
 			return nil
 		}, stop},
-		"program": {whole, func(t *testing.T, _ *cajuntest.Cluster, pid cajun.Pid) {
+		"program": {whole, func(t *testing.T, _ *harness.World, pid cajun.Pid) {
 			if err := cajun.Cancel(t.Context(), orderPid{pid}.Fulfil); err != nil {
 				t.Fatal(err)
 			}
 		}},
-		"handler": {whole, func(t *testing.T, _ *cajuntest.Cluster, pid cajun.Pid) {
+		"handler": {whole, func(t *testing.T, _ *harness.World, pid cajun.Pid) {
 			if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
 				t.Fatal(err)
 			}
@@ -154,7 +153,7 @@ func TestCompensations(t *testing.T) {
 						w.cancel(t, c, pid)
 						if crashAt >= 0 {
 							time.Sleep(crashAt)
-							crash(c)
+							c.Crash(0)
 						}
 						d.want(t, 2*time.Minute, "flight, undo hotel, undo flight")
 						wantNoProcess(t, c, pid)
@@ -193,7 +192,7 @@ func TestCancelledWhileIdle(t *testing.T) {
 					if _, err := signal.Call(t.Context(), pid, new(wrappedBool)); err != nil { // it comes too late
 						t.Fatal(err)
 					}
-					crash(c)
+					c.Crash(0)
 					d.want(t, time.Minute, "flight, unlock, undo flight")
 					wantNoProcess(t, c, pid)
 					if s.count("charge") > 1 {
@@ -311,7 +310,7 @@ func TestCompensationsAfterError(t *testing.T) {
 				d := new(diary)
 				c, pid := startOne(t, func(p *process) error { return code(d, p) }, mode)
 				time.Sleep(5 * time.Second)
-				crash(c)
+				c.Crash(0)
 				d.want(t, time.Minute, want)
 				wantNoProcess(t, c, pid)
 			})
@@ -429,12 +428,12 @@ func TestCancelsStarts(t *testing.T) {
 	type text = wrapperspb.StringValue
 	for _, way := range []string{"start", "large", "delete"} {
 		t.Run(way, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				kind := &cajun.Kind{Name: "shop.v1.Job", Delivery: guarantee.ExactlyOnce}
 				run := cajun.NewOneWay[*text](kind, "Run", cajun.MethodOptions{Queue: map[string]*cajun.QueueOptions{"large": {AtOnce: 16}}[way]})
 				stop := cajun.NewMethod[*text, *text](kind, "Stop", cajun.MethodOptions{})
-				c := neutral.Start(t, 1, cajun.HostWithState(kind, newOrder,
+				c := harness.Start(t, 1, cajun.HostWithState(kind, newOrder,
 					cajun.HandleProcess(run, func(p *process, _ *text) error { return d.step(p, "work", time.Minute) }),
 					cajun.Handle(stop, func(o *order, ctx context.Context, r *text) (*text, error) {
 						own := jobPid{cajun.NewPid(o.self, kind, "a"), run}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -103,7 +104,7 @@ func TestRenamedStepsOfTwoBranches(t *testing.T) {
 		}, mode)
 		time.Sleep(5 * time.Second)
 		isNew.Store(true)
-		crash(c)
+		c.Crash(0)
 		time.Sleep(2 * time.Minute)
 		if d.count() != 2 {
 			t.Errorf("%d steps have run", d.count())
@@ -172,7 +173,7 @@ func TestRemovedStepWithCompensation(t *testing.T) {
 				}, mode)
 				time.Sleep(time.Duration(len(items))*10*time.Second - 5*time.Second)
 				isGone.Store(true)
-				crash(c)
+				c.Crash(0)
 				cancelOrder(t, pid)
 				booked, _, _ := strings.Cut(want, ", undo")
 				d.want(t, time.Minute, booked)
@@ -193,7 +194,7 @@ func TestEarlyReturnDuringCompensation(t *testing.T) {
 			for _, returns := range []string{"nowhere", "at the top", "in an ended All", "at the top of the work", "nil at the top of the work",
 				"between compensations", "behind the compensations"} {
 				t.Run(strings.Join([]string{in, cutAt, returns}, ","), func(t *testing.T) {
-					fakeTime(t, func(t *testing.T) { breakCompensation(t, in, cutAt, returns) })
+					harness.FakeTime(t, func(t *testing.T) { breakCompensation(t, in, cutAt, returns) })
 				})
 			}
 		}
@@ -247,7 +248,7 @@ func breakCompensation(t *testing.T, in, cutAt, returns string) {
 	}
 	time.Sleep(5 * time.Second)
 	isBroken.Store(true)
-	restart(c, pid)
+	crashOwner(c, pid)
 	if returns == "nowhere" {
 		d.want(t, 20*time.Second, "release, last")
 		return

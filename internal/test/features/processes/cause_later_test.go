@@ -18,7 +18,7 @@ func TestCauseIsFoundStepsLater(t *testing.T) {
 			return setEnd(p, errors.Is(err, errDeclined))
 		}, mode)
 		sleeps(t, c, pid)
-		crash(c)
+		c.Crash(0)
 		answer(t, pid, true)
 		if !await(t, pid, "end").GetBoolValue() {
 			t.Error("the cause is not found")

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -16,7 +17,7 @@ import (
 // TestIndexBuildingErrorKeepsItsStoredName checks the name under which v0.6.0 has stored this type, and looks for it.
 func TestIndexBuildingErrorKeepsItsStoredName(t *testing.T) {
 	const name = "*github.com/cajun-go/cajun/internal/view/query.IndexBuildingError"
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var isStored atomic.Bool
 		store := statetest.Wrap(memstate.New(), statetest.Hooks{Commit: func(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 			for _, c := range commits {

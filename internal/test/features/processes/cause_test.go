@@ -14,6 +14,7 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -107,7 +108,7 @@ func TestCausesMatchInAllRuns(t *testing.T) {
 		}, mode)
 		sleeps(t, c, pid)
 		before := s.count("checked")
-		crash(c)
+		c.Crash(0)
 		answer(t, pid, true)
 		await(t, pid, "end")
 		if s.count("checked") == before {
@@ -117,7 +118,7 @@ func TestCausesMatchInAllRuns(t *testing.T) {
 }
 
 func TestTimeoutIsANetError(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		_, pid := startOne(t, func(p *process) error {
 			timeout, ok := errors.AsType[net.Error](failWith(p, "a", fmt.Errorf("a: %w", context.DeadlineExceeded)))
 			return setEnd(p, ok && timeout.Timeout())
@@ -154,7 +155,7 @@ func TestLostCauseIsADeadLetter(t *testing.T) {
 		}, "could not be stored"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				c, pid := startOne(t, func(p *process) error {
 					tt.ask(p, failWith(p, "open", tt.cause))
 					return setEnd(p, true)

@@ -15,8 +15,8 @@ import (
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file changes the types of stored results and errors.
@@ -76,11 +76,11 @@ func TestOtherMessageStops(t *testing.T) {
 				}, mode, hostClocks)
 				time.Sleep(10 * time.Second)
 				_, err := signal.Call(t.Context(), pid, new(wrappedBool))
-				must(t, err)
+				c.Must(err)
 				time.Sleep(time.Second)
 
 				isNew.Store(true)
-				crash(c)
+				c.Crash(0)
 				s.want(t, time.Minute, map[string]int{"use": 0})
 				wantStop(t, c, `stored google.protobuf.Duration in the result of "x", but the code reads it as google.protobuf.Timestamp`)
 
@@ -105,7 +105,7 @@ func questionsFor[T error](target T) map[string]func(error) bool {
 }
 
 // startAsking starts a process that asks about an aes.KeySizeError before or after a sleep, and ends with the answer.
-func startAsking(t *testing.T, isLate bool, ask func(error) bool, mode cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
+func startAsking(t *testing.T, isLate bool, ask func(error) bool, mode cajun.Option) (*harness.World, cajun.Pid) {
 	c, pid := startOne(t, func(p *process) error {
 		err := failWith(p, "encrypt", aes.KeySizeError(3))
 		answer := !isLate && ask(err)
@@ -131,7 +131,7 @@ func TestMovedErrorType(t *testing.T) {
 					c, pid := startAsking(t, false, func(err error) bool { return (asksOld.Load() && before[name](err)) || after(err) }, mode)
 
 					asksOld.Store(false)
-					crash(c)
+					c.Crash(0)
 					wantStop(t, c, `found a crypto/aes.KeySizeError in the error of "encrypt" before the Sleep "pause"`)
 
 					asksOld.Store(true)
@@ -155,7 +155,7 @@ func TestQuestionInStepIsNotExpected(t *testing.T) {
 			return setEnd(p, answer)
 		}, mode)
 		time.Sleep(10 * time.Second)
-		crash(c)
+		c.Crash(0)
 		if !await(t, pid, "end").GetBoolValue() {
 			t.Error("the cause is not found")
 		}
@@ -176,7 +176,7 @@ func TestOtherErrorTypeWithSameName(t *testing.T) {
 			t.Run(name+" "+question, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
 					c, pid := startAsking(t, tt.isLate, ask, mode)
-					crash(c)
+					c.Crash(0)
 					if await(t, pid, "end").GetBoolValue() {
 						t.Error("the other type is found")
 					}

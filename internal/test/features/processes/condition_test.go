@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -30,8 +30,10 @@ func TestBriefState(t *testing.T) {
 			return err
 		},
 	} {
-		for when, meanwhile := range map[string]func(*cajuntest.Cluster){
-			"in memory": func(*cajuntest.Cluster) {}, "passivated": func(c *cajuntest.Cluster) { c.Advance(time.Hour) }, "after a crash": crash,
+		for when, meanwhile := range map[string]func(*harness.World){
+			"in memory":     func(*harness.World) {},
+			"passivated":    func(c *harness.World) { c.Advance(time.Hour) },
+			"after a crash": func(c *harness.World) { c.Crash(0) },
 		} {
 			t.Run(where+", "+when, func(t *testing.T) {
 				inBothModes(t, func(t *testing.T, mode cajun.Option) {
@@ -74,7 +76,7 @@ func TestLongestWaits(t *testing.T) {
 			return errors.Join(err, setEnd(p, fmt.Sprint(first)))
 		}, mode)
 		c.Advance(50 * 365 * day)
-		crash(c)
+		c.Crash(0)
 		time.Sleep(time.Minute)
 		if stateOf(t, pid).GetFields()["end"] != nil {
 			t.Error("a wait has ended by itself")
@@ -89,7 +91,7 @@ func TestLongestWaits(t *testing.T) {
 // TestLateAnswer answers after the time of a wait, while its process cannot run.
 func TestLateAnswer(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c, pid := start(t, waitsForApproval)
 		sleeps(t, c, pid)
 		for node := range 3 {
@@ -109,7 +111,7 @@ func TestLateAnswer(t *testing.T) {
 
 // TestConditionBesideOneThatChangesTheState has two conditions that a turn asks together. The first one must not see the change of the other.
 func TestConditionBesideOneThatChangesTheState(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var seen atomic.Int64
 		var hasMeddled atomic.Bool
 		_, pid := startOne(t, func(p *process) error {

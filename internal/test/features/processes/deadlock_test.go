@@ -3,7 +3,6 @@ package processes
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"sync"
@@ -13,8 +12,8 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -64,11 +63,12 @@ func trader(from cajun.Caller, key, method string) traderPid {
 
 // market runs processes whose request is the number of a script.
 type market struct {
-	*cajuntest.Cluster
-	t *testing.T
+	*harness.World
+	scripts harness.Scripts[script]
 
-	mu      sync.Mutex
-	scripts []script
+	mu sync.Mutex
+	// added counts the scripts.
+	added int
 	// begun has the scripts whose code has begun, and results the ends of those that start has started.
 	begun   map[int64]bool
 	results []string
@@ -77,7 +77,7 @@ type market struct {
 type script func(p *process) error
 
 func newMarket(t *testing.T, opts ...cajun.Option) *market {
-	m := &market{t: t, begun: make(map[int64]bool)}
+	m := &market{begun: make(map[int64]bool)}
 	for _, k := range []traders{buyers, sellers} {
 		var handlers []cajun.Handler[*order]
 		for _, method := range k.methods {
@@ -85,31 +85,30 @@ func newMarket(t *testing.T, opts ...cajun.Option) *market {
 		}
 		opts = append(opts, cajun.HostWithState(k.kind, newOrder, handlers...))
 	}
-	m.Cluster = neutral.Start(t, 3, opts...)
+	m.World = harness.Start(t, 3, opts...)
 	return m
 }
 
 func (m *market) run(p *process, n *wrappedInt) (*wrappedInt, error) {
 	m.mu.Lock()
-	code := m.scripts[n.GetValue()]
 	m.begun[n.GetValue()] = true
 	m.mu.Unlock()
-	return n, code(p)
+	return n, m.scripts.Get(n.GetValue())(p)
 }
 
 // add returns the request that runs a script.
 func (m *market) add(code script) *wrappedInt {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.scripts = append(m.scripts, code)
-	return number(int64(len(m.scripts) - 1))
+	m.added++
+	return number(m.scripts.Add(code))
 }
 
 // start starts a process that sleeps for a second, so that the others have started, too.
 func (m *market) start(key, method string, code script) {
 	request := m.add(after(time.Second, code))
 	go func() {
-		_, err := trader(m.Client(), key, method).Call(m.t.Context(), request)
+		_, err := trader(m.Client(), key, method).Call(m.TB.Context(), request)
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		m.results = append(m.results, fmt.Sprint(err))
@@ -165,7 +164,7 @@ func either(a, b script) script {
 
 // want waits for d, and checks how many of the started processes have succeeded, and how many have the error of a deadlock. It returns that.
 func (m *market) want(d time.Duration, succeeded, deadlocked int) (text string) {
-	m.t.Helper()
+	m.Helper()
 	time.Sleep(d)
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -177,22 +176,22 @@ func (m *market) want(d time.Duration, succeeded, deadlocked int) (text string) 
 			deadlocked--
 			text = result
 		default:
-			m.t.Errorf("a process has ended with %s", result)
+			m.Errorf("a process has ended with %s", result)
 		}
 	}
 	if succeeded != 0 || deadlocked != 0 {
-		m.t.Fatalf("%d successes and %d deadlocks are missing in %q", succeeded, deadlocked, m.results)
+		m.Fatalf("%d successes and %d deadlocks are missing in %q", succeeded, deadlocked, m.results)
 	}
 	return text
 }
 
 // wantSkipped checks the number of the scripts that have never begun.
 func (m *market) wantSkipped(n int) {
-	m.t.Helper()
+	m.Helper()
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	if got := len(m.scripts) - len(m.begun); got != n {
-		m.t.Errorf("%d processes have never begun, want %d", got, n)
+	if got := m.added - len(m.begun); got != n {
+		m.Errorf("%d processes have never begun, want %d", got, n)
 	}
 }
 
@@ -226,17 +225,13 @@ func TestDeadlockWarningNamesCycle(t *testing.T) {
 		"with keys": {cajun.WithLoggedKeys(), `cycle="shop.v1.Buyer/ann Ask (queued) → shop.v1.Buyer/ann Ask → shop.v1.Seller/sam Other → `},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
-				log := new(lockedLog)
-				m := newMarket(t, c.option, cajun.WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+			harness.FakeTime(t, func(t *testing.T) {
+				log := new(harness.Log)
+				m := newMarket(t, c.option, log.Option())
 				m.start("ann", "Ask", m.awaits("sam", "Other", m.awaits("ann", "Ask", returns)))
 				m.want(soon, 0, 1)
 
-				log.mu.Lock()
-				defer log.mu.Unlock()
-				if !strings.Contains(log.text.String(), c.want) {
-					t.Errorf("the log lacks %s:\n%s", c.want, log.text.String())
-				}
+				log.Want(t, c.want)
 			})
 		})
 	}
@@ -244,9 +239,9 @@ func TestDeadlockWarningNamesCycle(t *testing.T) {
 
 // TestDeadlockOfBegunProcessesIsOnlyLogged has two processes whose steps wait for each other by their idempotency keys.
 func TestDeadlockOfBegunProcessesIsOnlyLogged(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
-		log := new(lockedLog)
-		m := newMarket(t, cajun.WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn}))))
+	harness.FakeTime(t, func(t *testing.T) {
+		log := new(harness.Log)
+		m := newMarket(t, log.Option())
 		requests := make(map[string]*wrappedInt)
 		call := func(ctx context.Context, from cajun.Caller, key string) error {
 			_, err := trader(from, key, "Ask").Call(cajun.WithIdempotencyKey(ctx, "only"), requests[key])
@@ -264,24 +259,8 @@ func TestDeadlockOfBegunProcessesIsOnlyLogged(t *testing.T) {
 		}
 		time.Sleep(soon)
 
-		log.mu.Lock()
-		defer log.mu.Unlock()
-		if !strings.Contains(log.text.String(), "all of them have begun") {
-			t.Errorf("the log is:\n%s", log.text.String())
-		}
+		log.Want(t, "all of them have begun")
 	})
-}
-
-// lockedLog is a log that several nodes write.
-type lockedLog struct {
-	mu   sync.Mutex
-	text strings.Builder
-}
-
-func (l *lockedLog) Write(line []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.text.Write(line)
 }
 
 // TestDeadlockFailsOneProcess also checks that the victim never runs.
@@ -446,7 +425,7 @@ func TestUndetectedDeadlocks(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				m := newMarket(t)
 				start(m)
 				m.want(2*soon, 0, 0)
@@ -498,7 +477,7 @@ func TestDeadlockSurvivesCrash(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				m := newMarket(t)
 				m.ring("Ask", m.awaits, "a", "s")
 				time.Sleep(1500 * time.Millisecond)
@@ -533,8 +512,7 @@ func TestDeadlockErrorIsStored(t *testing.T) {
 		}))
 		time.Sleep(5 * time.Second)
 		owner := m.Owner(trader(m.Client(), "b", "Ask").Pid)
-		m.Kill(owner)
-		m.Restart(owner)
+		m.Crash(owner)
 		m.want(time.Minute, 0, 1)
 
 		mu.Lock()
@@ -548,7 +526,7 @@ func TestDeadlockErrorIsStored(t *testing.T) {
 // TestLongWaitsLeaveMemory has a cycle that is no deadlock, so each search finds nothing. Only the questions of the Awaits load the actors again.
 func TestLongWaitsLeaveMemory(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		m := newMarket(t)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second) // a caller that waits would keep the actor in memory
 		defer cancel()

@@ -11,6 +11,7 @@ import (
 	"weak"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file checks the results that branches decode.
@@ -62,7 +63,7 @@ func TestSlowDecodingKeepsOrder(t *testing.T) {
 }
 
 func TestRunKeepsNoResultOfBranch(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		type page struct{ Text string }
 		_, pid := startOne(t, func(p *process) error {
 			var result weak.Pointer[page]

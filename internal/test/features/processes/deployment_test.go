@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -20,12 +21,12 @@ import (
 // because the store does not know the earlier declarations, as after an update from v0.4.0.
 func TestStoredValuesOfAnotherType(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 		fulfil2 := cajun.NewOneWay[*wrapperspb.DoubleValue](kind, "Fulfil", cajun.MethodOptions{})
 		approve2 := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.DoubleValue](kind, "Approve", cajun.MethodOptions{})
 		store := memstate.New()
-		c := neutral.Start(t, 0, cajun.WithState(store))
+		c := harness.Start(t, 0, cajun.WithState(store))
 		s := newServices()
 		stop := func(node int) {
 			c.Kill(node)
@@ -67,7 +68,7 @@ func TestStoredValuesOfAnotherType(t *testing.T) {
 		}
 		stop(node)
 		c.Add(first)
-		until(t, "the step after the rollback", func() bool { return s.count("1200") == 1 })
+		harness.Until(t, time.Minute, "the step after the rollback", func() bool { return s.count("1200") == 1 })
 		if s.count("0") > 0 {
 			t.Error("the process has run with zero")
 		}

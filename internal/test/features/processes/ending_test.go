@@ -4,13 +4,12 @@ import (
 	"context"
 	"strings"
 	"testing"
-	"testing/synctest"
 	"time"
 
 	"github.com/cajun-go/cajun"
 	shopv1 "github.com/cajun-go/cajun/examples/gen/shop/v1"
 	"github.com/cajun-go/cajun/examples/gen/shop/v1/shopv1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -36,8 +35,7 @@ func (f reportCode) Report(p *cajun.Process[*deletable], _ *shopv1.ReportRequest
 
 // runReport starts that process, lets a minute pass, and calls after.
 func runReport(t *testing.T, ends *endings, f reportCode, after func(shopv1cajun.SalesPid)) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		meta := memmeta.New()
 		records := memstate.New()
 		defer records.Close()
@@ -53,8 +51,7 @@ func runReport(t *testing.T, ends *endings, f reportCode, after func(shopv1cajun
 		if err := pid.Report(t.Context(), new(shopv1.ReportRequest)); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
-		synctest.Wait()
+		harness.Pass(time.Minute)
 		after(pid)
 	})
 }
@@ -72,8 +69,7 @@ func TestDeletionEndsStep(t *testing.T) {
 		if err := pid.Add(context.Background(), new(shopv1.AddRequest)); err != nil {
 			t.Error(err)
 		}
-		time.Sleep(time.Second)
-		synctest.Wait()
+		harness.Pass(time.Second)
 		if !ended {
 			t.Error("a step goes on although its actor is deleted")
 		}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -32,7 +33,7 @@ func TestCrashWhileFirstChooses(t *testing.T) {
 			return s.note(p, "ship")
 		}, mode)
 		<-chooses
-		crash(c)
+		c.Crash(0)
 		s.want(t, time.Minute, map[string]int{"ship": 1})
 	})
 }
@@ -56,7 +57,7 @@ func TestCrashWhileFirstWaitsForLoser(t *testing.T) {
 		s := newServices()
 		c, _ := startOne(t, s.shipBehindSlowLoser, mode, cajun.WithWaitSkipping(false))
 		s.want(t, 20*time.Second, map[string]int{"ship": 0})
-		crash(c)
+		c.Crash(0)
 		s.want(t, 5*time.Minute, map[string]int{"ship": 1})
 	})
 }
@@ -75,7 +76,7 @@ func TestAdvanceWhileFirstWaitsForLoser(t *testing.T) {
 func TestCancelWhileFirstStoresError(t *testing.T) {
 	for n := range uint64(12) {
 		t.Run(fmt.Sprint(n), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				s := newServices()
 				stores := faults.NewStores(seed.New(n, 1))
 				fails := make(chan struct{})

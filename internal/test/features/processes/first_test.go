@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -91,7 +91,7 @@ func TestStopInARunThatGoesOn(t *testing.T) {
 				return o.Approve(ctx, r)
 			}
 		}
-		c := neutral.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.Handle(approve, slowly(100*time.Millisecond)),
+		c := harness.Start(t, 1, mode, cajun.HostWithState(orders, newOrder, cajun.Handle(approve, slowly(100*time.Millisecond)),
 			cajun.Handle(signal, slowly(5*time.Second)), cajun.HandleProcess(fulfil, func(p *process, _ *wrapperspb.Int64Value) error {
 				return cajun.All(p, "both", 0, func(p *process) error { return s.slow(p, "model", 20*time.Second) }, func(p *process) error {
 					_, err := cajun.First(p, "pay", func(p *process) error { return s.failing(p, "charge", 1, 10*time.Second) }, stopped)
@@ -129,7 +129,7 @@ func TestRenamedStepBesideADueAttempt(t *testing.T) {
 		name.Store("deadline")
 		time.Sleep(2 * time.Minute)
 		c.Restart(0)
-		until(t, "the stop", func() bool { return strings.Contains(failure(t, c, pid), `comes to the Sleep "deadline"`) })
+		harness.Until(t, time.Minute, "the stop", func() bool { return strings.Contains(failure(t, c, pid), `comes to the Sleep "deadline"`) })
 		s.want(t, 0, map[string]int{"charge": 1})
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file checks the order of a First or All beside other branches. A later run goes through their branches again, which takes time.
@@ -71,7 +72,7 @@ func TestGroupInBranchKeepsOrder(t *testing.T) {
 }
 
 func TestCrashWhileGroupCompensates(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var hasCrashed atomic.Bool
 		c, pid := startOne(t, func(p *process) error {
 			order, err := orderOf(p, func(p *process) string {

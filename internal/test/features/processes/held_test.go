@@ -12,9 +12,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -48,13 +48,13 @@ func (s *countingStore) commit(ctx context.Context, commits []state.Commit, next
 }
 
 // startCounted starts a process on one node that runs it as in production.
-func startCounted(t *testing.T, store *countingStore, f func(*process) error) (*cajuntest.Cluster, cajun.Pid) {
+func startCounted(t *testing.T, store *countingStore, f func(*process) error) (*harness.World, cajun.Pid) {
 	t.Helper()
 	return startOne(t, f, cajun.WithProcessReplay(false), cajun.WithState(store.open()))
 }
 
 func TestThreeStepsNeedFourCommits(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(countingStore)
 		before := make(chan int64, 3)
 		c, pid := startCounted(t, store, func(p *process) error {
@@ -68,7 +68,7 @@ func TestThreeStepsNeedFourCommits(t *testing.T) {
 		if got := []int64{<-before, <-before, <-before}; !slices.Equal(got, []int64{1, 2, 3}) {
 			t.Errorf("the steps began after %v commits, but each needs the start and all results before it", got)
 		}
-		until(t, "the end", func() bool { return store.ends.Load() == 1 })
+		harness.Until(t, time.Minute, "the end", func() bool { return store.ends.Load() == 1 })
 		time.Sleep(time.Second)
 		if store.commits.Load() != 4 {
 			t.Errorf("the process has made %d commits", store.commits.Load())
@@ -90,7 +90,7 @@ func TestHeldResultIsStored(t *testing.T) {
 		"slow code": func(*process) error { time.Sleep(time.Second); return nil },
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := new(countingStore)
 				outside := newServices()
 				passed := make(chan struct{})
@@ -113,7 +113,7 @@ func TestHeldResultIsStored(t *testing.T) {
 				if name == "slow code" {
 					time.Sleep(10 * time.Millisecond)
 				}
-				crash(c)
+				c.Crash(0)
 				await(t, pid, "end")
 				if outside.count("charge") != 1 {
 					t.Errorf("the step has run %d times", outside.count("charge"))
@@ -125,15 +125,15 @@ func TestHeldResultIsStored(t *testing.T) {
 
 // TestResultIsNotHeldBesideStep ends a branch while the step of another one still runs. Its result must not wait for the end of that step.
 func TestResultIsNotHeldBesideStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		outside := newServices()
 		c, pid := startCounted(t, new(countingStore), func(p *process) error {
 			return errors.Join(cajun.All(p, "both", 0, func(p *process) error { return outside.slow(p, "send", 10*time.Second) },
 				func(p *process) error { return outside.note(p, "charge") }), setEnd(p, true))
 		})
-		until(t, "the charge", func() bool { return outside.count("charge") == 1 })
+		harness.Until(t, time.Minute, "the charge", func() bool { return outside.count("charge") == 1 })
 		time.Sleep(2 * commitTime)
-		crash(c)
+		c.Crash(0)
 		await(t, pid, "end")
 		outside.want(t, 0, map[string]int{"charge": 1, "send": 1})
 	})
@@ -141,7 +141,7 @@ func TestResultIsNotHeldBesideStep(t *testing.T) {
 
 // TestResultIsNotHeldAfterCrash has code that kills its node right behind a step, twice.
 func TestResultIsNotHeldAfterCrash(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(countingStore)
 		outside := newServices()
 		passed := make(chan struct{})
@@ -179,7 +179,7 @@ func TestResultIsNotHeldAfterCrash(t *testing.T) {
 
 // TestOperatorsSeeHeldStep asks for the steps before the commit. The step has had its effect.
 func TestOperatorsSeeHeldStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(countingStore)
 		passed := make(chan struct{})
 		seen := make(chan struct{})
@@ -200,7 +200,7 @@ func TestOperatorsSeeHeldStep(t *testing.T) {
 
 // TestLongStepIsSlow asks for the slow steps at the end of a short step and of a long one.
 func TestLongStepIsSlow(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		ends := make(chan struct{})
 		seen := make(chan struct{})
 		defer close(seen)
@@ -234,7 +234,7 @@ func TestLongStepIsSlow(t *testing.T) {
 
 // TestDrainStoresHeldStep drains a shard with so little time that it cancels the run before the held result is due.
 func TestDrainStoresHeldStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(countingStore)
 		outside := newServices()
 		passed := make(chan struct{}, 2)
@@ -251,7 +251,7 @@ func TestDrainStoresHeldStep(t *testing.T) {
 		defer cancel()
 		last := store.last.Load()
 		engine.PartsOf(extend.Engine(c.Node(0))).Actors().Drain(ctx, last.Actor.Shard, last.Fence.Epoch)
-		crash(c)
+		c.Crash(0)
 		await(t, pid, "end")
 		if outside.count("charge") != 1 {
 			t.Errorf("the step has run %d times", outside.count("charge"))

@@ -6,19 +6,20 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // shown returns the processes of an actor as operators see them: "Status: step, step".
-func shown(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
+func shown(t *testing.T, c *harness.World, pid cajun.Pid) string {
 	t.Helper()
 	r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
 	if err != nil {
@@ -45,7 +46,7 @@ func shown(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
 // TestShown checks what operators see of a process: while it runs, fails, waits, and after its end. The record of an ended
 // process stays for 7 days, and then leaves the store although nobody calls the actor.
 func TestShown(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		works := make(chan bool)
 		fails := make(chan bool)
 		store := memstate.New()
@@ -69,7 +70,7 @@ func TestShown(t *testing.T) {
 		see := func(want string) {
 			t.Helper()
 			got := ""
-			until(t, want, func() bool {
+			harness.Until(t, time.Minute, want, func() bool {
 				got = shown(t, c, pid)
 				if strings.Contains(got, "FAILING") {
 					select {
@@ -83,7 +84,7 @@ func TestShown(t *testing.T) {
 		see("RUNNING: voucher!, charge…; QUEUED: ")
 		go func() { works <- false; close(fails) }()
 		<-fails
-		until(t, "the process is listed as failing", func() bool {
+		harness.Until(t, time.Minute, "the process is listed as failing", func() bool {
 			r, err := extend.Engine(c.Client()).Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			if err != nil {
 				t.Fatal(err)
@@ -99,7 +100,7 @@ func TestShown(t *testing.T) {
 		see("ENDED: voucher!, charge, approval; ENDED: ")
 		c.Advance(9 * day)
 		see("")
-		until(t, "the records leave the store", func() bool { return !storesPast(t, c, store) })
+		harness.Until(t, time.Minute, "the records leave the store", func() bool { return !storesPast(t, c, store) })
 	})
 }
 
@@ -108,7 +109,7 @@ func TestLongHistory(t *testing.T) {
 	const n = 250
 	for _, with := range []string{"nothing", "a waiting process", "a dead letter", "a deletion"} {
 		t.Run(with, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := memstate.New()
 				c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 					switch {
@@ -128,7 +129,7 @@ func TestLongHistory(t *testing.T) {
 				if with == "a waiting process" || with == "a dead letter" {
 					begin(t, pid, n)
 				}
-				until(t, "all records are listed", func() bool { return listedPast(t, c) == n })
+				harness.Until(t, time.Minute, "all records are listed", func() bool { return listedPast(t, c) == n })
 				c.Advance(6 * day)
 				c.Kill(c.Owner(pid))
 				if got := listedPast(t, c); got != n {
@@ -139,14 +140,14 @@ func TestLongHistory(t *testing.T) {
 				} else if _, err := remove.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
 					t.Fatal(err)
 				}
-				until(t, "the records leave the store", func() bool { return !storesPast(t, c, store) })
+				harness.Until(t, time.Minute, "the records leave the store", func() bool { return !storesPast(t, c, store) })
 			})
 		})
 	}
 }
 
 // listedPast counts the ended processes on all pages.
-func listedPast(t *testing.T, c *cajuntest.Cluster) (n int) {
+func listedPast(t *testing.T, c *harness.World) (n int) {
 	t.Helper()
 	for r := (&adminv1.GetActorRequest{Kind: orders.Name, Key: "17"}); ; {
 		page, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), r)
@@ -162,7 +163,7 @@ func listedPast(t *testing.T, c *cajuntest.Cluster) (n int) {
 }
 
 // storesPast reports whether the store has a record of an ended process.
-func storesPast(t *testing.T, c *cajuntest.Cluster, store state.Store) bool {
+func storesPast(t *testing.T, c *harness.World, store state.Store) bool {
 	t.Helper()
 	r, err := extend.Engine(c.Client()).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
 	if err != nil {

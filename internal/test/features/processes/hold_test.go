@@ -11,7 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // starter starts a process in each home. With isRated, its queue has one run per second.
@@ -30,7 +30,7 @@ func holdSteps(t *testing.T, timeout time.Duration, long func(context.Context, f
 		return f.(func(*process) error)(p)
 	}
 	answer := replying(func(p *process, _ int64) (int64, error) { return 0, busy(p, "answer", 0) })
-	c := neutral.Start(t, 1, cajun.WithProcessReplay(false), cajun.HostWithState(kind, newOrder, cajun.HandleProcess(plain, run),
+	c := harness.Start(t, 1, cajun.WithProcessReplay(false), cajun.HostWithState(kind, newOrder, cajun.HandleProcess(plain, run),
 		cajun.HandleProcess(rated, run), cajun.HandleProcessWithReply(reply, answer.run)))
 	start = func(isRated bool, f func(*process) error) {
 		method := plain
@@ -74,7 +74,7 @@ func spend(ctx context.Context, d time.Duration) {
 
 // TestAwaitedStepsAreNotHeld has a step that calls a process of its actor.
 func TestAwaitedStepsAreNotHeld(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var ended atomic.Int64
 		holdSteps(t, time.Hour, func(ctx context.Context, call func() error) {
 			spend(ctx, 7*time.Second)
@@ -93,7 +93,7 @@ func TestAwaitedStepsAreNotHeld(t *testing.T) {
 func TestHoldsAreBounded(t *testing.T) {
 	for timeout, want := range map[time.Duration]time.Duration{time.Hour: time.Minute, 200 * time.Second: 40 * time.Second} {
 		t.Run(timeout.String(), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				start := holdSteps(t, timeout, func(context.Context, func() error) {})
 				for _, first := range []time.Duration{170 * time.Second, 85 * time.Second} {
 					start(false, func(p *process) (err error) {
@@ -121,7 +121,7 @@ func TestHoldsAreBounded(t *testing.T) {
 }
 
 func TestHoldKeepsTheRate(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		start := holdSteps(t, time.Hour, func(ctx context.Context, _ func() error) { spend(ctx, 2*time.Minute) })
 		var log beginLog
 		for range 30 {

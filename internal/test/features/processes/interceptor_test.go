@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -28,7 +29,7 @@ func passOn(next cajun.Invoker) cajun.Invoker { return next }
 
 // withDoublingChild runs a test with agents whose Plan awaits a child, which doubles its request. starts counts the children.
 func withDoublingChild(t *testing.T, option cajun.Option, test func(t *testing.T, parent agentPid, starts *atomic.Int64)) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var starts atomic.Int64
 		c := startAgents(t, ask, func(p *process, n int64) (int64, error) {
 			return 2 * n, p.Step("count", func(context.Context, string) error { starts.Add(1); return nil })
@@ -100,7 +101,7 @@ func TestAwaitSeesHiddenError(t *testing.T) {
 // TestHandlerCancelsThroughInterceptor cancels in a handler, where the request is stored and so has no reply.
 func TestHandlerCancelsThroughInterceptor(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
 			p.Compensate(func(p *process) error { return s.note(p, "undo") })
@@ -111,6 +112,6 @@ func TestHandlerCancelsThroughInterceptor(t *testing.T) {
 		if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
 			t.Fatal(err)
 		}
-		until(t, "the compensation", func() bool { return s.count("undo") == 1 })
+		harness.Until(t, time.Minute, "the compensation", func() bool { return s.count("undo") == 1 })
 	})
 }

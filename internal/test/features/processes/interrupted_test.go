@@ -14,11 +14,10 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -31,7 +30,7 @@ import (
 // This file has runs that end in the middle of a step, because an import holds their actor, or their node crashes.
 
 // importStep makes a step of an import, and reports whether it is done.
-func importStep(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, action statev1.ImportStep_Action, rows ...*statev1.ImportedRow) bool {
+func importStep(t *testing.T, c *harness.World, kind *cajun.Kind, key string, action statev1.ImportStep_Action, rows ...*statev1.ImportedRow) bool {
 	t.Helper()
 	step, _ := proto.Marshal(&statev1.ImportStep{Action: action, Run: 1, Rows: rows})
 	answer, err := dispatch.Ask(t.Context(), extend.Engine(c.Client()), kind.Name, key, link.TaskImport, step)
@@ -43,7 +42,7 @@ func importStep(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string
 }
 
 // whileHeld holds an actor as an import does, runs f, and releases the actor.
-func whileHeld(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, f func()) {
+func whileHeld(t *testing.T, c *harness.World, kind *cajun.Kind, key string, f func()) {
 	t.Helper()
 	importStep(t, c, kind, key, statev1.ImportStep_ACTION_HOLD)
 	time.Sleep(time.Second)
@@ -142,7 +141,7 @@ func (s *failsOnce) commit(ctx context.Context, commits []state.Commit, next sta
 func TestDeploymentAfterHold(t *testing.T) {
 	for _, moment := range []string{"running step", "held result", "failed commit"} {
 		t.Run(moment, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				answered := make(chan struct{})
 				announce := sync.OnceFunc(func() { close(answered) })
@@ -181,7 +180,7 @@ func TestDeploymentAfterHold(t *testing.T) {
 
 // The step begins while the hold is stored, and the commit of that begin is refused. It makes no attempt, so new code may replace it.
 func TestStepBeginsDuringHold(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		goesOn := make(chan struct{})
 		store := new(failsOnce)
@@ -225,9 +224,9 @@ func TestCompensationOfBranchAfterHold(t *testing.T) {
 func TestUnscheduleLeavesAnInterruptedProcess(t *testing.T) {
 	for _, by := range []string{"hold", "crash"} {
 		t.Run(by, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
-				c := neutral.Start(t, 1, host(func(p *process, _ *wrappedInt) error {
+				c := harness.Start(t, 1, host(func(p *process, _ *wrappedInt) error {
 					if err := d.charge(p); err != nil {
 						return err
 					}
@@ -244,7 +243,7 @@ func TestUnscheduleLeavesAnInterruptedProcess(t *testing.T) {
 				if by == "hold" {
 					whileHeld(t, c, orders, "a", unschedule)
 				} else {
-					crash(c)
+					c.Crash(0)
 					unschedule()
 				}
 				d.want(t, 3*time.Minute, "charge, deliver")
@@ -273,7 +272,7 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 		{name: "after a deployment", restarts: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				check := func(err error) {
 					t.Helper()
 					if err != nil {
@@ -283,7 +282,7 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 				d := new(diary)
 				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", cajun.MethodOptions{Queue: &test.queue})
-				c := neutral.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+				c := harness.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 					if err := d.charge(p); err != nil {
 						return err
 					}
@@ -296,7 +295,7 @@ func TestUnscheduleLeavesAnInterruptedProcessOfPausedQueue(t *testing.T) {
 				if test.isHeld {
 					whileHeld(t, c, kind, "a", func() {})
 				} else {
-					crash(c)
+					c.Crash(0)
 				}
 				if test.restarts {
 					d.want(t, 20*time.Second, "charge")
@@ -336,9 +335,9 @@ func TestCompensationAfterHoldWaitsForStep(t *testing.T) {
 
 // The next owner would know nothing of the step.
 func TestMoveAfterHoldWaitsForStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var diaries [16]diary
-		c := neutral.Start(t, 1, host(func(p *process, n *wrappedInt) error {
+		c := harness.Start(t, 1, host(func(p *process, n *wrappedInt) error {
 			diaries[n.GetValue()].undo(p, "refund")
 			return diaries[n.GetValue()].stubborn(p.With(cajun.StepOptions{Timeout: time.Hour}), 20*time.Minute)
 		}))

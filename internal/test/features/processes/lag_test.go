@@ -9,7 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
@@ -57,11 +57,11 @@ func TestLagShortensNoWait(t *testing.T) {
 		"timer": nil,
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := memmeta.New()
 				t.Cleanup(func() { store.Close() })
 				var ended atomic.Pointer[time.Time]
-				c := neutral.Start(t, 1, cajun.WithMetadata(store), host(func(p *process, _ *wrappedInt) error {
+				c := harness.Start(t, 1, cajun.WithMetadata(store), host(func(p *process, _ *wrappedInt) error {
 					if wait != nil {
 						wait(p)
 					}
@@ -83,12 +83,12 @@ func TestLagShortensNoWait(t *testing.T) {
 				if wait != nil {
 					begin(t, pid, 1)
 				} else {
-					must(t, cajun.Schedule(t.Context(), orderPid{pid}.Fulfil, number(1), cajun.Timer{Name: "pause", After: pause}))
+					c.Must(cajun.Schedule(t.Context(), orderPid{pid}.Fulfil, number(1), cajun.Timer{Name: "pause", After: pause}))
 				}
 				time.Sleep(time.Second)
-				must(t, c.Node(behind).Drain(t.Context()))
+				c.Must(c.Node(behind).Drain(t.Context()))
 				time.Sleep(pause)
-				until(t, "the end", func() bool { return ended.Load() != nil })
+				harness.Until(t, time.Minute, "the end", func() bool { return ended.Load() != nil })
 				if waited := ended.Load().Sub(began); waited < pause || waited > pause+lag/2 {
 					t.Errorf("the wait has lasted %v, want %v", waited, pause)
 				}

@@ -11,6 +11,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -18,7 +19,7 @@ import (
 
 // TestFreshResultKeepsOrder ends a wait with a large result, whose read fails until a later result exists.
 func TestFreshResultKeepsOrder(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var hasReleased, hasResult atomic.Bool
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			order := orderOfEnds(p, "both", func(p *process) error {
@@ -27,7 +28,7 @@ func TestFreshResultKeepsOrder(t *testing.T) {
 				return nil
 			}, func(p *process) error {
 				return p.Step("slow", func(context.Context, string) error {
-					until(t, "the release", hasReleased.Load)
+					harness.Until(t, time.Minute, "the release", hasReleased.Load)
 					return nil
 				})
 			})
@@ -36,13 +37,13 @@ func TestFreshResultKeepsOrder(t *testing.T) {
 			}
 			return nil
 		}, cajun.WithProcessReplay(false))
-		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
 		began := time.Now()
-		until(t, "both steps have begun", func() bool { return time.Since(began) > time.Second })
+		harness.Until(t, time.Minute, "both steps have begun", func() bool { return time.Since(began) > time.Second })
 		l.store.failingReads.Store(9)
 		l.call(release, true)
 		l.call(release, false) // a late turn stores the result before it, unless the wait was quicker, which then reads nothing
-		until(t, "the first read", func() bool { return l.store.reads.Load() > 0 || hasResult.Load() })
+		harness.Until(t, time.Minute, "the first read", func() bool { return l.store.reads.Load() > 0 || hasResult.Load() })
 		hasReleased.Store(true)
 		l.wantEnds(1)
 	})
@@ -50,14 +51,14 @@ func TestFreshResultKeepsOrder(t *testing.T) {
 
 // TestOwnResultIsNotRead has the steps whose results the run makes itself.
 func TestOwnResultIsNotRead(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		want := content(1, mib)
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			turned, err := cajun.Turn(p, "turn", func(context.Context, *order) (*blob, error) { return want, nil })
 			seen, _ := cajun.Wait(p, "wait", day, func(*order) (*blob, bool) { return want, true })
 			return errors.Join(err, same(turned, want), same(seen, want), fetch(p, "step", want))
 		}, cajun.WithProcessReplay(false))
-		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
 		l.wantEnds(1)
 		if l.store.reads.Load() > 0 {
 			t.Errorf("%d reads", l.store.reads.Load())
@@ -68,14 +69,14 @@ func TestOwnResultIsNotRead(t *testing.T) {
 // TestFailedValueOfShortChange cannot store the result of a wait at first. The next call must not take the change back meanwhile.
 func TestFailedValueOfShortChange(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		want := content(1, mib)
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			got, _ := cajun.Wait(p, "yes", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return want, yes })
 			return same(got, want)
 		}, cajun.WithProcessReplay(false))
-		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-		sleeps(t, l.Cluster, l.pid)
+		l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
+		sleeps(t, l.World, l.pid)
 		l.store.failingWrites.Store(6)
 		l.call(release, true)
 		l.call(release, false)
@@ -109,7 +110,7 @@ func TestSearchBehindReads(t *testing.T) {
 		},
 		"transaction": func(l *library) {
 			l.store.failingReads.Store(25)
-			until(l.T, "the transaction", func() bool {
+			harness.Until(l.TB, time.Minute, "the transaction", func() bool {
 				return cajun.Atomically(l.Context(), l.Client(), func(ctx context.Context) error {
 					if _, err := release.Call(ctx, l.pid, wrapperspb.Bool(true)); err != nil {
 						return err
@@ -121,7 +122,7 @@ func TestSearchBehindReads(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				l := startLibrary(t, func(p *process, _ *blob) (err error) {
 					for i := range 5 {
 						err = errors.Join(err, fetch(p, fmt.Sprint(i), content(i, 120_000)))
@@ -129,9 +130,9 @@ func TestSearchBehindReads(t *testing.T) {
 					cajun.Wait(p, "yes", day, func(o *order) (bool, bool) { yes, _ := approved(o); return true, yes })
 					return err
 				}, cajun.WithProcessReplay(false))
-				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-				sleeps(t, l.Cluster, l.pid)
-				crash(l.Cluster)
+				l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
+				sleeps(t, l.World, l.pid)
+				l.Crash(0)
 				disturb(l)
 				l.wantEnds(1)
 			})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -19,19 +20,19 @@ import (
 // rest lets the background work of the node end.
 func (l *library) rest() {
 	began := time.Now()
-	until(l.T, "some time has passed", func() bool { return time.Since(began) > 10*time.Second })
+	harness.Until(l.TB, time.Minute, "some time has passed", func() bool { return time.Since(began) > 10*time.Second })
 }
 
 // TestRemovalWithArchive has more archived processes with values than one step looks at.
 func TestRemovalWithArchive(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const n = journal.ResidentDeadProcesses + 150
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			return errors.Join(fetch(p, "large", content(1, 120_000)), cajun.Final(errors.New("declined")))
 		}, cajun.WithProcessReplay(false))
 		for range n {
-			l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+			l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
 		}
 		l.rest()
 		letters := l.letters()
@@ -44,13 +45,13 @@ func TestRemovalWithArchive(t *testing.T) {
 			}
 			return nil
 		}))
-		crash(l.Cluster)
+		l.Crash(0)
 		l.call(release, true)
 		l.rest()
 		if lists.Swap(0) != 2 || lookups.Load() > 10 || l.store.memory.CollectionRows() != n {
 			t.Errorf("a load has made %d lookups, and left %d values", lookups.Load(), l.store.memory.CollectionRows())
 		}
-		l.must(l.Client().Discard(t.Context(), letters[0]))
+		l.Must(l.Client().Discard(t.Context(), letters[0]))
 		l.rest()
 		if lists.Swap(0) != 0 || l.store.memory.CollectionRows() != n-1 {
 			t.Errorf("Discard has listed the values, or left %d", l.store.memory.CollectionRows())
@@ -68,7 +69,7 @@ func TestRemovalWithBacklog(t *testing.T) {
 	const n, pageOfJob = 90, 500
 	for name, pagesBeforeRelease := range map[string]int64{"the walk ends": 1000, "the request moves during the walk": 2} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				var isOver atomic.Bool
 				l := startLibrary(t, func(p *process, r *blob) error {
 					awaitRelease(p)
@@ -76,12 +77,12 @@ func TestRemovalWithBacklog(t *testing.T) {
 						return nil
 					}
 					return errors.Join(same(r, content(0, mib)), p.Step("last", func(context.Context, string) error {
-						until(t, "the end of the test", isOver.Load)
+						harness.Until(t, time.Minute, "the end of the test", isOver.Load)
 						return nil
 					}))
 				}, cajun.WithProcessReplay(false))
 				for i := range n {
-					l.must(translate.Send(t.Context(), l.pid, content(0, max(1, i/(n-1)*mib))))
+					l.Must(translate.Send(t.Context(), l.pid, content(0, max(1, i/(n-1)*mib))))
 				}
 				var pages atomic.Int64
 				l.store.onRows.Store(new(func(q *state.RowQuery) error {
@@ -95,17 +96,17 @@ func TestRemovalWithBacklog(t *testing.T) {
 					}
 					return nil
 				}))
-				crash(l.Cluster)
+				l.Crash(0)
 				// A call that begins earlier, or at the client, would also measure the search for the actor's new owner.
-				until(t, "the walk has begun", func() bool { return pages.Load() > 0 })
+				harness.Until(t, time.Minute, "the walk has begun", func() bool { return pages.Load() > 0 })
 				local := cajun.NewPid(l.Node(0), documents, l.pid.Key())
 				for began := time.Now(); pages.Load() < pagesBeforeRelease && time.Since(began) < 40*time.Second; {
 					asked := time.Now()
-					l.must(note.Send(t.Context(), local, content(0, 1)))
+					l.Must(note.Send(t.Context(), local, content(0, 1)))
 					if time.Since(asked) > 250*time.Millisecond {
 						t.Fatalf("a call has waited for %v", time.Since(asked))
 					}
-					until(t, "the next call", func() bool { return time.Since(asked) > 100*time.Millisecond })
+					harness.Until(t, time.Minute, "the next call", func() bool { return time.Since(asked) > 100*time.Millisecond })
 				}
 				before := pages.Load()
 				if pagesBeforeRelease > before {
@@ -128,7 +129,7 @@ func TestRemovalWithBacklog(t *testing.T) {
 
 // TestRemovalAfterDiscard has a request whose process has never begun, because its pieces were not found. Its dead letter is in the archive.
 func TestRemovalAfterDiscard(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		l := startLibrary(t, func(*process, *blob) error { return nil }, cajun.WithProcessReplay(false))
 		l.store.onRows.Store(new(func(q *state.RowQuery) error {
 			if q.Collection>>32 == collection.ValuesNumber && !q.KeysOnly {
@@ -136,8 +137,8 @@ func TestRemovalAfterDiscard(t *testing.T) {
 			}
 			return nil
 		}))
-		l.must(index.Send(t.Context(), l.pid, content(0, mib)))
-		until(t, "a dead letter", func() bool { l.Advance(day); return len(l.letters()) > 0 })
+		l.Must(index.Send(t.Context(), l.pid, content(0, mib)))
+		harness.Until(t, time.Minute, "a dead letter", func() bool { l.Advance(day); return len(l.letters()) > 0 })
 		l.Advance(30 * day)
 		l.call(release, true) // the search after this load ends before Discard
 		l.rest()
@@ -145,7 +146,7 @@ func TestRemovalAfterDiscard(t *testing.T) {
 		if l.store.memory.CollectionRows() != 9 {
 			t.Fatalf("the dead letter has %d pieces", l.store.memory.CollectionRows())
 		}
-		l.must(l.Client().Discard(t.Context(), l.letter()))
+		l.Must(l.Client().Discard(t.Context(), l.letter()))
 		l.wantEnds(0)
 	})
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -25,7 +26,7 @@ func TestLargeRequests(t *testing.T) {
 		"reply":   func(l *library) error { _, err := measure.Call(l.Context(), l.pid, want); return err },
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				l := startLibrary(t, func(p *process, r *blob) error {
 					err := fetch(p, "small", content(0, 1))
 					awaitRelease(p)
@@ -34,12 +35,12 @@ func TestLargeRequests(t *testing.T) {
 				l.store.failingReads.Store(2)
 				sent := make(chan error, 1)
 				go func() { sent <- send(l) }()
-				sleeps(t, l.Cluster, l.pid)
+				sleeps(t, l.World, l.pid)
 				l.wantApart(2 << 10)
 				l.wantShown(4*mib, 3)
-				crash(l.Cluster)
+				l.Crash(0)
 				l.call(release, true)
-				l.must(<-sent)
+				l.Must(<-sent)
 				l.wantEnds(1)
 				if l.store.pieces.Load() != 32 {
 					t.Errorf("%d pieces were written", l.store.pieces.Load())
@@ -52,7 +53,7 @@ func TestLargeRequests(t *testing.T) {
 // TestLargeRequestsInBacklog has elements that are not in memory. They keep their values and their order through a crash.
 func TestLargeRequestsInBacklog(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		request := func(i int) *blob { return content(i, 1+i%2*120_000) }
 		var next atomic.Int64
 		l := startLibrary(t, func(p *process, r *blob) error {
@@ -60,7 +61,7 @@ func TestLargeRequestsInBacklog(t *testing.T) {
 			return p.Step("check", func(context.Context, string) error { return same(r, request(int(next.Add(1)-1))) })
 		})
 		for i := range 90 {
-			l.must(translate.Send(t.Context(), l.pid, request(i)))
+			l.Must(translate.Send(t.Context(), l.pid, request(i)))
 		}
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
@@ -70,7 +71,7 @@ func TestLargeRequestsInBacklog(t *testing.T) {
 		if pieces := int(l.store.pieces.Load()); l.store.memory.CollectionRows() == pieces {
 			t.Fatal("the queue has no backlog")
 		}
-		crash(l.Cluster)
+		l.Crash(0)
 		l.call(release, true)
 		l.wantEnds(90)
 	})
@@ -91,9 +92,9 @@ func TestContinueWithLargeRequest(t *testing.T) {
 			awaitRelease(p)
 			return nil
 		}, mode)
-		l.must(index.Send(t.Context(), l.pid, content(0, mib)))
-		sleeps(t, l.Cluster, l.pid)
-		until(t, "only the values of the last round", func() bool { return l.store.memory.CollectionRows() == 18 })
+		l.Must(index.Send(t.Context(), l.pid, content(0, mib)))
+		sleeps(t, l.World, l.pid)
+		harness.Until(t, time.Minute, "only the values of the last round", func() bool { return l.store.memory.CollectionRows() == 18 })
 		l.wantApart(2 << 10)
 		l.call(release, true)
 		l.wantEnds(1)
@@ -103,25 +104,25 @@ func TestContinueWithLargeRequest(t *testing.T) {
 // TestLargeReply lets a caller get the reply again after a crash, for as long as its key is stored.
 func TestLargeReply(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		l := startLibrary(t, func(p *process, _ *blob) error { return setEnd(p, true) })
 		request := content(4, 1)
 		ask := func() {
 			t.Helper()
 			l.store.failingReads.Store(2)
 			got, err := measure.Call(cajun.WithIdempotencyKey(t.Context(), "k"), l.pid, request)
-			l.must(errors.Join(err, same(got, replyTo(request))))
+			l.Must(errors.Join(err, same(got, replyTo(request))))
 			if len(l.ends) != 1 {
 				t.Errorf("%d processes have run", len(l.ends))
 			}
 		}
 		ask()
 		l.wantApart(2 << 10)
-		crash(l.Cluster)
+		l.Crash(0)
 		ask()
 		l.Advance(23 * time.Hour)
 		ask()
-		crash(l.Cluster)
+		l.Crash(0)
 		l.Advance(4 * time.Hour)
 		l.wantEnds(1)
 		if _, err := measure.Call(t.Context(), l.pid, content(5, 1)); err == nil || !strings.Contains(l.letter().Reason, "at most 4190208") {
@@ -151,11 +152,13 @@ func TestLargeAwait(t *testing.T) {
 					return errors.Join(err, same(got, replyTo(request)))
 				}, mode)
 				l.store.failingReads.Store(2)
-				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-				until(t, "only the reply of the parent", func() bool { return l.store.pieces.Load() >= 96 && l.store.memory.CollectionRows() == 32 })
-				sleeps(t, l.Cluster, l.pid)
+				l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
+				harness.Until(t, time.Minute, "only the reply of the parent", func() bool {
+					return l.store.pieces.Load() >= 96 && l.store.memory.CollectionRows() == 32
+				})
+				sleeps(t, l.World, l.pid)
 				l.wantApart(4 << 10)
-				crash(l.Cluster)
+				l.Crash(0)
 				l.call(release, true)
 				l.wantEnds(2)
 			})

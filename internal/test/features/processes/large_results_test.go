@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -50,11 +51,11 @@ func TestLargeResults(t *testing.T) {
 					cajun.Wait(p, "yes", day, func(o *order) (bool, bool) { yes, _ := approved(o); return true, yes })
 					return same(got, want)
 				}, mode)
-				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-				sleeps(t, l.Cluster, l.pid)
+				l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
+				sleeps(t, l.World, l.pid)
 				l.wantApart(710_000)
 				l.wantShown(proto.Size(content(0, 1)), 4*mib)
-				crash(l.Cluster)
+				l.Crash(0)
 				l.store.failingReads.Store(3)
 				l.call(release, true)
 				l.call(release, false)
@@ -69,9 +70,9 @@ func (l *library) wantShown(request, result int) {
 	l.Helper()
 	admin := extend.Engine(l.Client()).Admin()
 	a, err := admin.GetActor(l.Context(), &adminv1.GetActorRequest{Kind: documents.Name, Key: "a"})
-	l.must(err)
+	l.Must(err)
 	r, err := extend.Engine(l.Client()).Processes().GetProcess(l.Context(), &adminv1.GetProcessRequest{Kind: documents.Name, Key: "a", Number: a.GetProcesses()[0].GetNumber()})
-	l.must(err)
+	l.Must(err)
 	if int(r.GetRequest().GetSize()) != request || int(r.GetProcess().GetSteps()[0].GetResult().GetSize()) != result ||
 		r.GetRequest().GetIsCut() != (request > mib) || r.GetProcess().GetSteps()[0].GetResult().GetIsCut() != (result > mib) {
 		l.Errorf("the timeline is %v", r)
@@ -88,8 +89,8 @@ func TestLargeResultOfShortChange(t *testing.T) {
 			p.Sleep("pause", 10*time.Second)
 			return same(got, want)
 		}, mode)
-		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-		sleeps(t, l.Cluster, l.pid)
+		l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
+		sleeps(t, l.World, l.pid)
 		l.call(release, true)
 		l.call(release, false)
 		l.wantApart(1 << 10)
@@ -99,7 +100,7 @@ func TestLargeResultOfShortChange(t *testing.T) {
 
 // TestLargeResultBesideCall has a turn whose transaction has begun, so its result has to fit into that commit.
 func TestLargeResultBesideCall(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		l := startLibrary(t, func(p *process, r *blob) error {
 			want := content(1, len(r.GetValue())*100_000)
 			got, err := cajun.Turn(p, "large", func(ctx context.Context, o *order) (*blob, error) {
@@ -108,9 +109,9 @@ func TestLargeResultBesideCall(t *testing.T) {
 			})
 			return errors.Join(err, same(got, want))
 		})
-		l.must(index.Send(t.Context(), l.pid, content(0, 7)))
+		l.Must(index.Send(t.Context(), l.pid, content(0, 7)))
 		l.wantEnds(1)
-		l.must(index.Send(t.Context(), l.pid, content(0, 8)))
+		l.Must(index.Send(t.Context(), l.pid, content(0, 8)))
 		if letter := l.letter(); letter.Attempts != 1 || !strings.Contains(letter.Reason, "786432 bytes") {
 			t.Errorf("%d attempts: %s", letter.Attempts, letter.Reason)
 		}
@@ -120,7 +121,7 @@ func TestLargeResultBesideCall(t *testing.T) {
 // TestManyResults has more results than an actor can have in memory. The small ones stay in their rows until the actor is crowded.
 func TestManyResults(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const lastInRow = 160
 		var early atomic.Int64
 		var l *library
@@ -143,8 +144,8 @@ func TestManyResults(t *testing.T) {
 			got, _ := cajun.Wait(p, "yes", day, func(o *order) (*blob, bool) { yes, _ := approved(o); return content(0, 3000), yes })
 			return errors.Join(err, same(got, content(0, 3000)))
 		}, cajun.WithProcessReplay(false))
-		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-		sleeps(t, l.Cluster, l.pid)
+		l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
+		sleeps(t, l.World, l.pid)
 		l.wantApart(17 * mib)
 		if early.Load() != 1 {
 			t.Error("small results were stored apart")
@@ -157,7 +158,7 @@ func TestManyResults(t *testing.T) {
 
 // TestSlowReadKeepsOrder lets the read of the first result fail for long, while the second one is at hand.
 func TestSlowReadKeepsOrder(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		l := startLibrary(t, func(p *process, _ *blob) error {
 			order := orderOfEnds(p, "both", func(p *process) error { return fetch(p, "large", content(1, mib)) }, pausing("pause", time.Second))
 			p.Sleep("later", 20*time.Second)
@@ -166,11 +167,11 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 			}
 			return nil
 		}, cajun.WithProcessReplay(false))
-		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+		l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
 		began := time.Now()
-		until(t, "the end of the first run", func() bool { return time.Since(began) > 10*time.Second })
+		harness.Until(t, time.Minute, "the end of the first run", func() bool { return time.Since(began) > 10*time.Second })
 		l.store.failingReads.Store(10)
-		crash(l.Cluster) // so the next run replays
+		l.Crash(0) // so the next run replays
 		l.wantEnds(1)
 		if l.store.failingReads.Load() > 0 {
 			t.Error("the reads have not failed")
@@ -181,7 +182,7 @@ func TestSlowReadKeepsOrder(t *testing.T) {
 // TestSlowReadIsNoWait lets the code read for long, while another branch waits. The run must not end as if it were idle.
 func TestSlowReadIsNoWait(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var hasGoneOn atomic.Bool
 		var runs atomic.Int64
 		l := startLibrary(t, func(p *process, _ *blob) error {
@@ -192,12 +193,12 @@ func TestSlowReadIsNoWait(t *testing.T) {
 				return errors.Join(err, p.Step("next", func(context.Context, string) error { hasGoneOn.Store(true); return nil }))
 			})
 		}, cajun.WithProcessReplay(false))
-		l.must(index.Send(t.Context(), l.pid, content(0, 1)))
-		sleeps(t, l.Cluster, l.pid)
+		l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
+		sleeps(t, l.World, l.pid)
 		l.store.failingReads.Store(10)
 		runs.Store(0)
-		crash(l.Cluster) // so the next run replays
-		until(t, "the step after the pause", hasGoneOn.Load)
+		l.Crash(0) // so the next run replays
+		harness.Until(t, time.Minute, "the step after the pause", hasGoneOn.Load)
 		if runs.Load() != 1 || l.store.failingReads.Load() > 0 {
 			t.Errorf("%d runs, and %d reads have not failed", runs.Load(), l.store.failingReads.Load())
 		}
@@ -211,7 +212,7 @@ func TestKillWithinValue(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
 	for name, size := range map[string]struct{ request, result int }{"result": {1, 3 * mib}, "request": {3 * mib, 1}} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				l := startLibrary(t, func(p *process, r *blob) error {
 					err := fetch(p, "large", content(2, size.result))
 					awaitRelease(p)
@@ -221,7 +222,7 @@ func TestKillWithinValue(t *testing.T) {
 				ctx, giveUp := context.WithCancel(t.Context())
 				sent := make(chan error)
 				go func() { sent <- index.Send(ctx, l.pid, content(1, size.request)) }()
-				until(t, "a part of the value", func() bool { return l.store.cut.Load() > 0 })
+				harness.Until(t, time.Minute, "a part of the value", func() bool { return l.store.cut.Load() > 0 })
 				giveUp()
 				err := <-sent
 				l.Kill(0)
@@ -229,10 +230,10 @@ func TestKillWithinValue(t *testing.T) {
 				l.Restart(0)
 				if err != nil {
 					l.wantEnds(0) // although nobody calls the actor
-					l.must(index.Send(t.Context(), l.pid, content(1, size.request)))
+					l.Must(index.Send(t.Context(), l.pid, content(1, size.request)))
 				}
-				sleeps(t, l.Cluster, l.pid)
-				until(t, "only the whole value", func() bool { return l.store.memory.CollectionRows() == 25 })
+				sleeps(t, l.World, l.pid)
+				harness.Until(t, time.Minute, "only the whole value", func() bool { return l.store.memory.CollectionRows() == 25 })
 				l.call(release, true)
 				l.wantEnds(1)
 			})
@@ -242,7 +243,7 @@ func TestKillWithinValue(t *testing.T) {
 
 // TestValuesOfDeadLetters has so many that the first ones are in the archive. Some go on, some are discarded, and the others are deleted.
 func TestValuesOfDeadLetters(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const n, size = journal.ResidentDeadProcesses + 4, 120_000
 		var isMended atomic.Bool
 		var fetched atomic.Int64
@@ -256,23 +257,23 @@ func TestValuesOfDeadLetters(t *testing.T) {
 			})
 		}, cajun.WithProcessReplay(false))
 		for i := range n {
-			l.must(index.Send(t.Context(), l.pid, content(i, size)))
+			l.Must(index.Send(t.Context(), l.pid, content(i, size)))
 		}
-		until(t, "all dead letters", func() bool { return len(l.letters()) == n })
-		crash(l.Cluster)
+		harness.Until(t, time.Minute, "all dead letters", func() bool { return len(l.letters()) == n })
+		l.Crash(0)
 		l.call(release, true)
 		letters := l.letters()
 		request := new(blob)
-		l.must(proto.Unmarshal(letters[0].Request, request))
-		l.must(same(request, content(0, size)))
+		l.Must(proto.Unmarshal(letters[0].Request, request))
+		l.Must(same(request, content(0, size)))
 		isMended.Store(true)
 		for _, i := range []int{0, n - 1} {
-			l.must(l.Client().Resend(t.Context(), letters[i]))
+			l.Must(l.Client().Resend(t.Context(), letters[i]))
 		}
 		for _, i := range []int{1, n - 2} {
-			l.must(l.Client().Discard(t.Context(), letters[i]))
+			l.Must(l.Client().Discard(t.Context(), letters[i]))
 		}
-		until(t, "the values of the others", func() bool { return len(l.ends) == 2 && l.store.memory.CollectionRows() == 2*(n-4) })
+		harness.Until(t, time.Minute, "the values of the others", func() bool { return len(l.ends) == 2 && l.store.memory.CollectionRows() == 2*(n-4) })
 		if fetched.Load() != n {
 			t.Errorf("%d steps have run", fetched.Load())
 		}
@@ -289,9 +290,9 @@ func TestValueLimits(t *testing.T) {
 		"Continue": func(p *process) error { return p.Continue(content(0, 4*mib)) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				l := startLibrary(t, func(p *process, _ *blob) error { return f(p) }, cajun.WithProcessReplay(false))
-				l.must(index.Send(t.Context(), l.pid, content(0, 1)))
+				l.Must(index.Send(t.Context(), l.pid, content(0, 1)))
 				if letter := l.letter(); letter.Attempts != 1 || !strings.Contains(letter.Reason, "at most 4194304") {
 					t.Errorf("%d attempts: %s", letter.Attempts, letter.Reason)
 				}

@@ -12,9 +12,8 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -115,8 +114,7 @@ func (s *valueStore) readRows(ctx context.Context, q state.RowQuery, next statet
 
 // library is a cluster with one node, and one document.
 type library struct {
-	*testing.T
-	*cajuntest.Cluster
+	*harness.World
 	store *valueStore
 	pid   cajun.Pid
 	// ends gets what the processes return. Each ends after that.
@@ -124,7 +122,7 @@ type library struct {
 }
 
 func startLibrary(t *testing.T, f func(*process, *blob) error, opts ...cajun.Option) *library {
-	l := &library{T: t, store: &valueStore{memory: memstate.New()}, ends: make(chan error, 100)}
+	l := &library{store: &valueStore{memory: memstate.New()}, ends: make(chan error, 100)}
 	run := func(p *process, r *blob) error {
 		err := f(p, r)
 		if err == nil {
@@ -136,27 +134,20 @@ func startLibrary(t *testing.T, f func(*process, *blob) error, opts ...cajun.Opt
 		cajun.HandleOneWay(note, func(*order, context.Context, *blob) error { return nil }),
 		cajun.HandleProcessWithReply(measure, func(p *process, r *blob) (*blob, error) { return replyTo(r), run(p, r) }),
 		cajun.HandleProcess(translate, run)}
-	l.Cluster = neutral.Start(t, 1, cajun.WithState(l.store.open()), cajun.Options(opts...), cajun.HostWithState(documents, newOrder, handlers...))
+	l.World = harness.Start(t, 1, cajun.WithState(l.store.open()), cajun.Options(opts...), cajun.HostWithState(documents, newOrder, handlers...))
 	l.pid = cajun.NewPid(l.Client(), documents, "a")
 	return l
-}
-
-func (l *library) must(err error) {
-	l.Helper()
-	if err != nil {
-		l.Fatal(err)
-	}
 }
 
 func (l *library) call(m *cajun.Method[*wrappedBool, *wrappedBool], yes bool) {
 	l.Helper()
 	_, err := m.Call(l.Context(), l.pid, wrapperspb.Bool(yes))
-	l.must(err)
+	l.Must(err)
 }
 
 func (l *library) letters() (all []cajun.DeadLetter) {
 	for letter, err := range l.Client().DeadLetters(l.Context(), documents.Name) {
-		l.must(err)
+		l.Must(err)
 		all = append(all, letter)
 	}
 	return all
@@ -164,14 +155,14 @@ func (l *library) letters() (all []cajun.DeadLetter) {
 
 func (l *library) letter() cajun.DeadLetter {
 	l.Helper()
-	until(l.T, "a dead letter", func() bool { return len(l.letters()) > 0 })
+	harness.Until(l.TB, time.Minute, "a dead letter", func() bool { return len(l.letters()) > 0 })
 	return l.letters()[0]
 }
 
 // stored returns the rows beside the record of the document.
 func (l *library) stored() []state.Row {
 	all, err := l.store.memory.Scan(l.Context(), state.Shard{Kind: documents.Name}, "", 1)
-	l.must(err)
+	l.Must(err)
 	if len(all) == 0 {
 		return nil
 	}
@@ -181,13 +172,13 @@ func (l *library) stored() []state.Row {
 // wantEnds waits for the ends of n processes, and then until nothing is left of their values.
 func (l *library) wantEnds(n int) {
 	l.Helper()
-	until(l.T, "the ends of the processes", func() bool { return len(l.ends) >= n || len(l.letters()) > 0 })
+	harness.Until(l.TB, time.Minute, "the ends of the processes", func() bool { return len(l.ends) >= n || len(l.letters()) > 0 })
 	if letters := l.letters(); len(letters) > 0 {
 		l.Fatal(letters[0].Reason)
 	}
-	until(l.T, "a store without values", func() bool {
+	harness.Until(l.TB, time.Minute, "a store without values", func() bool {
 		headers, err := collection.HeadersIn(l.stored(), nil)
-		l.must(err)
+		l.Must(err)
 		_, exists := headers.Live(collection.ValuesNumber)
 		return l.store.memory.CollectionRows() == 0 && !exists && !headers.HaveGaps()
 	})
@@ -200,7 +191,7 @@ func (l *library) wantApart(most int) {
 	for _, row := range l.stored() {
 		size += len(row.Value)
 	}
-	if cached := gauge(l.T, l.Node(0), "cajun_rows_cache"); size > most || cached > 64<<10 || l.store.memory.CollectionRows() == 0 {
+	if cached := gauge(l.TB, l.Node(0), "cajun_rows_cache"); size > most || cached > 64<<10 || l.store.memory.CollectionRows() == 0 {
 		l.Errorf("the actor has %d bytes, the cache %v, and the store has %d pieces", size, cached, l.store.memory.CollectionRows())
 	}
 }

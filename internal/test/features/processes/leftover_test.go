@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestGoroutinesOfSteps has steps that leave a goroutine at a channel. It must not keep the run in memory.
@@ -24,7 +25,7 @@ func TestGoroutinesOfSteps(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				end := make(chan struct{})
 				defer close(end)
 				var ends atomic.Int32

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -19,7 +20,7 @@ import (
 // TestOneAtATime starts processes by a call, by messages of a handler and by a timer. Those of one method run one after the
 // other, in the order of their starts.
 func TestOneAtATime(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var mu sync.Mutex
 		var order []int64
 		running := 0
@@ -58,10 +59,10 @@ func TestOneAtATime(t *testing.T) {
 
 // TestTimerHasOneWaitingStart lets a timer tick while its process works for hours.
 func TestTimerHasOneWaitingStart(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var mu sync.Mutex
 		var started []time.Time
-		c := neutral.Start(t, 1, host(func(p *process, r *wrapperspb.Int64Value) error {
+		c := harness.Start(t, 1, host(func(p *process, r *wrapperspb.Int64Value) error {
 			mu.Lock()
 			if n := len(started); n == 0 || !started[n-1].Equal(p.Started()) {
 				started = append(started, p.Started())
@@ -88,7 +89,7 @@ func TestTimerHasOneWaitingStart(t *testing.T) {
 // TestRetries checks that a process is retried for 24 hours since its last finished step.
 func TestRetries(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		broken := func(name string, until func() bool) func(context.Context, string) error {
 			return func(_ context.Context, key string) error {
@@ -136,7 +137,7 @@ func TestRetries(t *testing.T) {
 
 // TestDeadProcess sends dead letters again, and discards them.
 func TestDeadProcess(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			step := func(name string, fails bool) error {
@@ -183,12 +184,12 @@ func TestDeadProcess(t *testing.T) {
 // TestDelete deletes an actor while one of its processes works, and another one waits.
 func TestDelete(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		other := cajun.NewOneWay[*wrapperspb.Int64Value](orders, "Other", cajun.MethodOptions{})
 		works := make(chan bool)
 		deleted := make(chan bool)
 		var late sync.Map
-		c := neutral.Start(t, 2, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, waitsForApproval),
+		c := harness.Start(t, 2, cajun.HostWithState(orders, newOrder, cajun.HandleProcess(fulfil, waitsForApproval),
 			cajun.Handle(status, (*order).Status), cajun.Handle(remove, (*order).Remove),
 			cajun.HandleProcess(other, func(p *process, _ *wrapperspb.Int64Value) error {
 				_ = p.Step("work", func(context.Context, string) error { close(works); <-deleted; return nil })
@@ -205,7 +206,7 @@ func TestDelete(t *testing.T) {
 			t.Fatal(err)
 		}
 		close(deleted)
-		until(t, "the processes end", func() bool {
+		harness.Until(t, time.Minute, "the processes end", func() bool {
 			return gauge(t, c.Node(0), "cajun_processes{")+gauge(t, c.Node(1), "cajun_processes{") == 0
 		})
 		c.Advance(31 * day)
@@ -218,7 +219,7 @@ func TestDelete(t *testing.T) {
 // TestFormerOwnerCannotStore pauses the owner during a step. The next owner runs the step again with the same key. The
 // result of the former owner must not replace the new one.
 func TestFormerOwnerCannotStore(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		type run struct {
 			key    string
 			answer chan string
@@ -241,7 +242,7 @@ func TestFormerOwnerCannotStore(t *testing.T) {
 		second := <-runs
 		first.answer <- "former owner"
 		c.Resume(old)
-		until(t, "the former owner gives up", func() bool { return c.Node(old).Err() != nil })
+		harness.Until(t, time.Minute, "the former owner gives up", func() bool { return c.Node(old).Err() != nil })
 		second.answer <- "owner"
 		if got := await(t, pid, "end").GetStringValue(); got != "owner" || first.key != second.key || len(first.key) != 32 {
 			t.Errorf("the result is of the %s, and the keys are %q and %q", got, first.key, second.key)
@@ -251,7 +252,7 @@ func TestFormerOwnerCannotStore(t *testing.T) {
 
 // TestDrain drains the node of a process that works. Running steps end, and no step runs again after its result is stored.
 func TestDrain(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			for i := range 50 {
@@ -266,7 +267,7 @@ func TestDrain(t *testing.T) {
 			return setEnd(p, 1)
 		}, cajun.WithProcessReplay(false))
 		for n := range 2 {
-			until(t, "some steps", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return len(s.calls) > 10*(n+1) })
+			harness.Until(t, time.Minute, "some steps", func() bool { s.mu.Lock(); defer s.mu.Unlock(); return len(s.calls) > 10*(n+1) })
 			if err := c.Node(c.Owner(pid)).Drain(t.Context()); err != nil {
 				t.Fatal(err)
 			}
@@ -288,12 +289,12 @@ func TestDrain(t *testing.T) {
 // leaves the process alone.
 func TestNewVersions(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		step := func(p *process, name string) {
 			_ = p.Step(name, func(_ context.Context, key string) error { s.call(name, key); return nil })
 		}
-		c := neutral.Start(t, 0)
+		c := harness.Start(t, 0)
 		old := c.Add(host(func(p *process, _ *wrapperspb.Int64Value) error {
 			step(p, "charge")
 			cajun.Wait(p, "approval", 30*day, approved)
@@ -325,7 +326,7 @@ func TestNewVersions(t *testing.T) {
 
 // TestChangedType reads the result of a step as another type. The process must not take this for an answer.
 func TestChangedType(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var mu sync.Mutex
 		runs := 0
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
@@ -349,7 +350,7 @@ func TestChangedType(t *testing.T) {
 
 // TestEndlessConversation lets the last turn of a process start the next one.
 func TestEndlessConversation(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		_, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 			return p.Turn("next", func(ctx context.Context, o *order) error {
 				if r.GetValue() == 4205 {

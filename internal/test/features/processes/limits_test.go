@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -35,7 +36,7 @@ func TestLimits(t *testing.T) {
 		},
 	} {
 		t.Run(want, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error { return f(p) }, cajun.WithProcessReplay(false))
 				if l := letter(t, c); l.Attempts != 1 || !strings.Contains(l.Reason, want) {
 					t.Errorf("%d attempts: %s", l.Attempts, l.Reason)
@@ -54,7 +55,7 @@ func TestLimits(t *testing.T) {
 // TestLargeState has a state that nearly fills a commit. Steps with large results, errors and waits fit beside it, and the
 // call for which the waits wait must not fail.
 func TestLargeState(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		large := strings.Repeat("x", 110_000)
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			if err := p.Turn("fill", func(_ context.Context, o *order) error { return o.set("x", strings.Repeat("x", 780_000)) }); err != nil {
@@ -80,7 +81,7 @@ func TestLargeState(t *testing.T) {
 			})...)
 			return p.Turn("empty", func(_ context.Context, o *order) error { return errors.Join(o.set("x", 1), o.set("end", 1)) })
 		}, cajun.WithProcessReplay(false))
-		until(t, "it waits", func() bool { return strings.Count(shown(t, c, pid), "approval") == 4 })
+		harness.Until(t, time.Minute, "it waits", func() bool { return strings.Count(shown(t, c, pid), "approval") == 4 })
 		if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
 			t.Fatal(err)
 		}
@@ -91,7 +92,7 @@ func TestLargeState(t *testing.T) {
 // TestMaxProcesses starts more processes than an actor may have. A failed one counts, because it can continue.
 func TestMaxProcesses(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
 			if r.GetValue() == 4200 {
 				return cajun.Final(errors.New("declined"))
@@ -110,7 +111,7 @@ func TestMaxProcesses(t *testing.T) {
 		for i := range int64(cajun.MaxProcesses + 10) {
 			begin(t, pid, i)
 		}
-		until(t, "the actor is full", func() bool { return count() == cajun.MaxProcesses })
+		harness.Until(t, time.Minute, "the actor is full", func() bool { return count() == cajun.MaxProcesses })
 		if err := c.Client().Resend(t.Context(), dead); err != nil {
 			t.Fatal(err)
 		}

@@ -125,14 +125,14 @@ func cancelBetweenCrashes(t *testing.T, f func(*process) error, mode cajun.Optio
 	}, mode)
 	time.Sleep(5 * time.Second)
 	hasCrashed.Store(true)
-	crash(c)
+	c.Crash(0)
 	if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {
 		t.Error(err)
 	}
 	time.Sleep(time.Second)
 	close(cancelled)
 	time.Sleep(15 * time.Second)
-	crash(c)
+	c.Crash(0)
 }
 
 // TestCancellationDuringReplay cancels a run whose code is still on its way to a stored result.
@@ -153,7 +153,7 @@ func TestCancellationDuringReplay(t *testing.T) {
 		}, mode)
 		time.Sleep(5 * time.Second)
 		hasCrashed.Store(true)
-		crash(c)
+		c.Crash(0)
 		<-again
 		time.Sleep(10 * time.Millisecond)
 		if _, err := halt.Call(t.Context(), pid, number(0)); err != nil {

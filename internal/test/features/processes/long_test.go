@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -25,7 +25,7 @@ type longFlow struct {
 }
 
 // start starts it with n steps, after which it calls rest.
-func (f *longFlow) start(t *testing.T, n int, rest func(*process) error, opts ...cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
+func (f *longFlow) start(t *testing.T, n int, rest func(*process) error, opts ...cajun.Option) (*harness.World, cajun.Pid) {
 	t.Helper()
 	c, pid := startOne(t, func(p *process) error {
 		f.passes.Add(1)
@@ -90,7 +90,7 @@ func TestLongLogIsNotReplayed(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				f := new(longFlow)
 				c, pid := f.start(t, 20, f.rounds(wait))
 				sleeps(t, c, pid) // so it has no place among the runs
@@ -104,10 +104,10 @@ func TestLongLogIsNotReplayed(t *testing.T) {
 
 // TestSearchServesNextRun has a signal that finds the actor without the code. Its turn replays the log to get the condition.
 func TestSearchServesNextRun(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		f := new(longFlow)
 		c, pid := f.start(t, 20, f.rounds(awaitSignal))
-		crash(c)
+		c.Crash(0)
 		time.Sleep(10 * time.Second)
 		sendSignals(t, pid, 3)
 		f.want(t, time.Second, "0, 1, 2")
@@ -116,7 +116,7 @@ func TestSearchServesNextRun(t *testing.T) {
 }
 
 func TestKeptCodeIsCancelled(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		f := new(longFlow)
 		_, pid := f.start(t, 20, func(p *process) error {
 			f.undo(p, "undo")
@@ -132,16 +132,16 @@ func TestKeptCodeIsCancelled(t *testing.T) {
 }
 
 func TestKeptCodeEnds(t *testing.T) {
-	for name, end := range map[string]func(*testing.T, *cajuntest.Cluster, cajun.Pid) error{
-		"deletion": func(t *testing.T, _ *cajuntest.Cluster, pid cajun.Pid) error {
+	for name, end := range map[string]func(*testing.T, *harness.World, cajun.Pid) error{
+		"deletion": func(t *testing.T, _ *harness.World, pid cajun.Pid) error {
 			_, err := remove.Call(t.Context(), pid, new(wrappedBool))
 			return err
 		},
-		"passivation": func(_ *testing.T, c *cajuntest.Cluster, _ cajun.Pid) error {
+		"passivation": func(_ *testing.T, c *harness.World, _ cajun.Pid) error {
 			c.Advance(time.Hour)
 			return nil
 		},
-		"drain": func(t *testing.T, c *cajuntest.Cluster, _ cajun.Pid) error {
+		"drain": func(t *testing.T, c *harness.World, _ cajun.Pid) error {
 			began := time.Now()
 			err := c.Node(0).Close()
 			if took := time.Since(began); took > time.Second {
@@ -151,7 +151,7 @@ func TestKeptCodeEnds(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				f := new(longFlow)
 				c, pid := f.start(t, 20, func(p *process) error { p.Sleep("sleep", day); return nil })
 				f.wantPasses(t, 1, 0)
@@ -167,7 +167,7 @@ func TestKeptCodeEnds(t *testing.T) {
 
 // TestResumedCodeStopsAtLostCause asks about an error after the run that has delivered it has ended.
 func TestResumedCodeStopsAtLostCause(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		f := new(longFlow)
 		c, pid := f.start(t, 20, func(p *process) error {
 			err := failWith(p, "open", &fs.PathError{Op: "open", Path: "a", Err: syscall.ENOENT})

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file checks that the losers of a First hold nothing up, and repeat nothing.
@@ -66,7 +67,7 @@ func TestStepWaitsForCodeBehindFirst(t *testing.T) {
 func TestManyRacesInOneRun(t *testing.T) {
 	for name, race := range races() {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				s := newServices()
 				runs := new(atomic.Int32)
 				var all []func(*process) error
@@ -117,7 +118,7 @@ func TestHedgesWithResultsAtOnce(t *testing.T) {
 
 // TestReplayOfManyLosers has time limits that begin after the first step of the work. A later run must not wait for each of them.
 func TestReplayOfManyLosers(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		s := newServices()
 		c, pid := startOne(t, func(p *process) error {
@@ -139,7 +140,7 @@ func TestReplayOfManyLosers(t *testing.T) {
 			return s.note(p, fmt.Sprint("limits: ", limits))
 		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
 		time.Sleep(3 * time.Minute)
-		crash(c)
+		c.Crash(0)
 		answer(t, pid, true)
 		s.want(t, 5*time.Second, map[string]int{"limits: 40": 1})
 	})

@@ -24,7 +24,7 @@ func TestCrashWhileLoserCompensates(t *testing.T) {
 			return err
 		}, mode)
 		time.Sleep(5 * time.Second)
-		crash(c)
+		c.Crash(0)
 		d.want(t, time.Minute, "flight, undo hotel")
 	})
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file deploys other code while a process compensates. It must not go on or end with half of its steps undone.
@@ -25,7 +26,7 @@ func TestMendedDuringCompensations(t *testing.T) {
 		for _, in := range []string{"method", "All", "First"} {
 			for _, at := range []time.Duration{5 * time.Second, 15 * time.Second} { // before and after the first result of a compensation
 				t.Run(fmt.Sprint(name, " ", in, " ", at), func(t *testing.T) {
-					fakeTime(t, func(t *testing.T) { mendDuringCompensations(t, rest, in, at) })
+					harness.FakeTime(t, func(t *testing.T) { mendDuringCompensations(t, rest, in, at) })
 				})
 			}
 		}
@@ -53,7 +54,7 @@ func mendDuringCompensations(t *testing.T, rest func(*diary, *process) error, in
 	}, cajun.WithProcessReplay(false))
 	time.Sleep(at)
 	isMended.Store(true)
-	crash(c)
+	c.Crash(0)
 	wantStop(t, c)
 	isMended.Store(false)
 	d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
@@ -84,7 +85,7 @@ func TestReplyAfterMendedFailure(t *testing.T) {
 				}
 				d.want(t, 15*time.Second, "flight, hotel, undo hotel")
 				isMended.Store(true)
-				restart(c, pid)
+				crashOwner(c, pid)
 				wantStopOf(t, c, agents, "a", `"check"`)
 				d.want(t, time.Minute, "flight, hotel, undo hotel")
 				isMended.Store(false)
@@ -124,7 +125,7 @@ func TestMendedDuringCancellation(t *testing.T) {
 					cancelOrder(t, pid)
 					time.Sleep(at)
 					isMended.Store(true)
-					crash(c)
+					c.Crash(0)
 					wantStop(t, c, `"check"`)
 					isMended.Store(false)
 					d.want(t, 2*time.Minute, "flight, hotel, undo hotel, undo flight")
@@ -197,7 +198,7 @@ func TestMendedInPausedQueue(t *testing.T) {
 			t.Fatal(err)
 		}
 		isMended.Store(true)
-		restart(c, pid)
+		crashOwner(c, pid)
 		d.want(t, time.Minute, "flight")
 		if err := queue.Resume(t.Context()); err != nil {
 			t.Fatal(err)
@@ -216,7 +217,7 @@ func TestMendedInPausedQueue(t *testing.T) {
 func TestMendedInResentWinner(t *testing.T) {
 	for _, mends := range []bool{false, true} {
 		t.Run(fmt.Sprint(mends), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) { cancelResentWinner(t, mends) })
+			harness.FakeTime(t, func(t *testing.T) { cancelResentWinner(t, mends) })
 		})
 	}
 }
@@ -252,7 +253,7 @@ func cancelResentWinner(t *testing.T, mends bool) {
 	cancelOrder(t, pid)
 	d.want(t, 15*time.Second, "flight, hotel, undo hotel")
 	isMended.Store(mends)
-	crash(c)
+	c.Crash(0)
 	if mends {
 		wantStop(t, c, `"check"`)
 		isMended.Store(false)
@@ -265,7 +266,7 @@ func cancelResentWinner(t *testing.T, mends bool) {
 func TestBrokenDuringCompensation(t *testing.T) {
 	for _, cause := range []string{"error", "cancellation"} {
 		t.Run(cause, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				var isBroken atomic.Bool
 				d := new(diary)
 				release := func(p *process) error { return d.step(p, "release", 10*time.Second) }
@@ -285,7 +286,7 @@ func TestBrokenDuringCompensation(t *testing.T) {
 				}
 				time.Sleep(5 * time.Second)
 				isBroken.Store(true)
-				crash(c)
+				c.Crash(0)
 				d.want(t, 20*time.Second, "")
 				isBroken.Store(false)
 				d.want(t, 2*time.Minute, "release")
@@ -300,7 +301,7 @@ func TestBrokenBeforeReply(t *testing.T) {
 	for _, in := range []string{"method", "All", "First"} {
 		for _, during := range []string{"wait", "compensation", "inner All", "beside a step"} {
 			t.Run(in+" "+during, func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) { breakBeforeReply(t, in, during) })
+				harness.FakeTime(t, func(t *testing.T) { breakBeforeReply(t, in, during) })
 			})
 		}
 	}
@@ -308,7 +309,7 @@ func TestBrokenBeforeReply(t *testing.T) {
 
 // TestBrokenAfterCancel has a process with the result of a First, which is cancelled while its method compensates.
 func TestBrokenAfterCancel(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var isBroken atomic.Bool
 		d := new(diary)
 		c := startAgents(t, func(p *process, _ int64) (int64, error) {
@@ -325,7 +326,7 @@ func TestBrokenAfterCancel(t *testing.T) {
 			t.Fatal(err)
 		}
 		isBroken.Store(true)
-		restart(c, pid)
+		crashOwner(c, pid)
 		d.want(t, 20*time.Second, "")
 		isBroken.Store(false)
 		d.want(t, guarantee.DefaultOneWayMaxBackoff+time.Minute, "release")
@@ -367,7 +368,7 @@ func breakBeforeReply(t *testing.T, in, during string) {
 	reply := later(ctx, pid.Plan, 1)
 	time.Sleep(5 * time.Second)
 	isBroken.Store(true)
-	restart(c, pid)
+	crashOwner(c, pid)
 	d.want(t, 20*time.Second, "")
 	wantStopOf(t, c, agents, "a")
 	isBroken.Store(false)

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file ends loops before their stored rounds, as the order of a map does.
@@ -27,14 +27,14 @@ func (r *reordered) keys() []string {
 	return strings.Split(r.first, "")
 }
 
-func (r *reordered) crash(c *cajuntest.Cluster) {
+func (r *reordered) crash(c *harness.World) {
 	c.Kill(0)
 	r.differs.Store(true)
 	c.Restart(0)
 }
 
 // repair checks that the process has stopped without a further effect, and gives the loop its first order again.
-func (r *reordered) repair(t *testing.T, c *cajuntest.Cluster, d *diary, effects string) {
+func (r *reordered) repair(t *testing.T, c *harness.World, d *diary, effects string) {
 	t.Helper()
 	wantStop(t, c, "loops over a map")
 	d.want(t, 2*time.Minute, effects)
@@ -67,7 +67,7 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 	} {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) {
+				harness.FakeTime(t, func(t *testing.T) {
 					d := new(diary)
 					loop := &reordered{first: "ab", later: test.later}
 					c, pid := startOne(t, func(p *process) error {
@@ -97,7 +97,7 @@ func TestCancelledLoopInOtherOrder(t *testing.T) {
 
 // TestCancelledAttemptInOtherOrder has only a step that fails. The compensation of another one must not run in place of its own.
 func TestCancelledAttemptInOtherOrder(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		loop := &reordered{first: "a", later: "b"}
 		c, pid := startOne(t, func(p *process) error {
@@ -141,7 +141,7 @@ func TestEndedBranchInOtherOrder(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				loop := &reordered{first: "ab", later: test.later}
 				c, pid := startOne(t, func(p *process) error {
@@ -163,7 +163,7 @@ func TestEndedBranchInOtherOrder(t *testing.T) {
 
 // TestErrorOfBranchInOtherOrder has a branch that comes to its stored error by other steps after a crash.
 func TestErrorOfBranchInOtherOrder(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		loop := &reordered{first: "abx", later: "ac"}
 		c, pid := startOne(t, func(p *process) error {
@@ -188,7 +188,7 @@ func TestErrorOfBranchInOtherOrder(t *testing.T) {
 func TestCompensationsOfOtherOrder(t *testing.T) {
 	for _, later := range []string{"x", "ax", "bx"} {
 		t.Run(later, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				loop := &reordered{first: "abx", later: later}
 				c, pid := startOne(t, func(p *process) error {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file ends branches before their stored steps, as new code does.
@@ -59,7 +60,7 @@ func TestNewCodeEndsBeforeCompensation(t *testing.T) {
 	} {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) {
+				harness.FakeTime(t, func(t *testing.T) {
 					d := new(diary)
 					isNew := new(atomic.Bool)
 					c, pid := startOne(t, func(p *process) error {
@@ -159,7 +160,7 @@ func TestRollbackOfCompensation(t *testing.T) {
 	} {
 		for _, place := range []string{"method", "All", "First"} {
 			t.Run(name+" in "+place, func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) {
+				harness.FakeTime(t, func(t *testing.T) {
 					d := new(diary)
 					isOld := new(atomic.Bool)
 					c, pid := startOne(t, func(p *process) error {
@@ -191,7 +192,7 @@ func TestRollbackOfCompensation(t *testing.T) {
 
 // TestRemovedBranchOfOpenFirst checks that First does not choose while the code lacks a branch whose compensation would then have to run.
 func TestRemovedBranchOfOpenFirst(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		removed := new(atomic.Int64)
 		branches := []part{
@@ -215,7 +216,7 @@ func TestRemovedBranchOfOpenFirst(t *testing.T) {
 // TestResendKeepsEarlierCompensations resends a failed compensation under code that lacks another one. An earlier Resend has left
 // a step behind that does not come again.
 func TestResendKeepsEarlierCompensations(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		version := new(atomic.Int64)
 		c, _ := startOne(t, func(p *process) error {
@@ -256,7 +257,7 @@ func TestResendKeepsEarlierCompensations(t *testing.T) {
 // TestRemovedFailingStep is cancelled under code without the failing step "mail". An attempt may have had its effect, so its compensation
 // must not get lost.
 func TestRemovedFailingStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := new(diary)
 		isRemoved := new(atomic.Bool)
 		c, pid := startOne(t, func(p *process) error {
@@ -269,7 +270,7 @@ func TestRemovedFailingStep(t *testing.T) {
 		}, cajun.WithProcessReplay(false))
 		d.want(t, time.Second, "flight")
 		isRemoved.Store(true)
-		crash(c)
+		c.Crash(0)
 		wantStop(t, c, `"mail"`, `"hotel"`)
 		cancelOrder(t, pid)
 		d.want(t, 2*time.Minute, "flight")

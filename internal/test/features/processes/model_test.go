@@ -14,10 +14,9 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -184,13 +183,13 @@ func TestModel(t *testing.T) {
 		seeds = thorough.Rounds(2, 2)
 	}
 	for seed := range seed.Range(t, seeds) {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { fakeTime(t, func(t *testing.T) { testModel(t, seed) }) })
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { harness.FakeTime(t, func(t *testing.T) { testModel(t, seed) }) })
 	}
 }
 
 // fleet is a cluster with three machines that have faults, and one that has none.
 type fleet struct {
-	*cajuntest.Cluster
+	*harness.World
 	program
 	machines [3]int
 	faults   map[string]int
@@ -202,8 +201,7 @@ func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 	f.faults[fault]++
 	switch fault {
 	case "kill":
-		f.Kill(*i)
-		f.Restart(*i)
+		f.Crash(*i)
 	case "drain":
 		_ = f.Node(*i).Drain(ctx)
 		f.Restart(*i)
@@ -213,8 +211,7 @@ func (f *fleet) disturb(ctx context.Context, fault string, random *rand.Rand) {
 		f.Resume(*i)
 		time.Sleep(2 * time.Second)
 		if f.Node(*i).Err() != nil { // it has noticed that it was removed from the members
-			f.Kill(*i)
-			f.Restart(*i)
+			f.Crash(*i)
 		}
 	case "deployment":
 		_ = f.Node(*i).Drain(ctx)
@@ -234,7 +231,7 @@ func testModel(t *testing.T, number uint64) {
 	})
 	f := &fleet{program: program{seed: number, chance: seed.New(number, 1<<32), model: newModel()},
 		machines: [3]int{1, 2, 3}, faults: make(map[string]int),
-		Cluster: neutral.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store.Store()))}
+		World: harness.Start(t, 0, cajun.WithProcessReplay(random.IntN(2) == 0), cajun.WithLeaseTTL(5*time.Second), cajun.WithState(store.Store()))}
 	for i := range 1 + len(f.machines) {
 		f.Add(f.host(i % modelVersions))
 	}
@@ -262,8 +259,8 @@ func testModel(t *testing.T, number uint64) {
 		}
 	})
 	for a, pid := range pids {
-		until(t, "the end", func() bool {
-			if reason := failure(t, f.Cluster, pid); strings.Contains(reason, "has stopped") {
+		harness.Until(t, time.Minute, "the end", func() bool {
+			if reason := failure(t, f.World, pid); strings.Contains(reason, "has stopped") {
 				t.Errorf("a false alarm: %s", reason)
 			}
 			return stateOf(t, pid).GetFields()["end"] != nil

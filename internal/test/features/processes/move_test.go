@@ -11,15 +11,13 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // movingHomes is a cluster with processes in two kinds of several homes. Their steps follow each other without a gap.
 type movingHomes struct {
-	*cajuntest.Cluster
-	t     *testing.T
+	*harness.World
 	kinds [2]movingKind
 	// cut counts the steps whose context has ended, and begun all steps.
 	cut, begun atomic.Int64
@@ -37,9 +35,9 @@ type movingKind struct {
 const homeCount = 6
 
 func startHomes(t *testing.T, nodes int, mode cajun.Option) *movingHomes {
-	h := &movingHomes{t: t}
+	h := new(movingHomes)
 	h.kinds = [2]movingKind{h.newKind("moves.v1.A"), h.newKind("moves.v1.B")}
-	h.Cluster = neutral.Start(t, nodes, h.kinds[0].host, h.kinds[1].host, mode)
+	h.World = harness.Start(t, nodes, h.kinds[0].host, h.kinds[1].host, mode)
 	return h
 }
 
@@ -50,9 +48,9 @@ func (h *movingHomes) newKind(name string) movingKind {
 	return movingKind{Kind: kind,
 		host: cajun.HostWithState(kind, newOrder, cajun.HandleProcess(work, h.steps), cajun.Handle(call, (*order).Signal)),
 		work: func(pid cajun.Pid, d time.Duration) error {
-			return work.Send(h.t.Context(), pid, wrapperspb.Int64(int64(d)))
+			return work.Send(h.Context(), pid, wrapperspb.Int64(int64(d)))
 		},
-		call: func(pid cajun.Pid) error { _, err := call.Call(h.t.Context(), pid, wrapperspb.Bool(true)); return err },
+		call: func(pid cajun.Pid) error { _, err := call.Call(h.Context(), pid, wrapperspb.Bool(true)); return err },
 	}
 }
 
@@ -81,28 +79,26 @@ func (h *movingHomes) pid(kind, home int, name string) cajun.Pid {
 
 // work starts a process in each home.
 func (h *movingHomes) work(kind int, name string, step time.Duration) {
-	h.t.Helper()
+	h.Helper()
 	for home := range homeCount {
-		if err := h.kinds[kind].work(h.pid(kind, home, name), step); err != nil {
-			h.t.Fatal(err)
-		}
+		h.Must(h.kinds[kind].work(h.pid(kind, home, name), step))
 	}
 }
 
 // owners calls both kinds of each home, and returns the nodes of the homes. The calls must be fast, and no home may be divided.
 func (h *movingHomes) owners() (nodes []int) {
-	h.t.Helper()
+	h.Helper()
 	for home := range homeCount {
 		began := time.Now()
 		for i, kind := range h.kinds {
 			if err := kind.call(h.pid(i, home, "other")); err != nil || time.Since(began) > time.Second {
-				h.t.Fatalf("a call took %v: %v", time.Since(began), err)
+				h.Fatalf("a call took %v: %v", time.Since(began), err)
 			}
 		}
 		a := h.Owner(h.pid(0, home, "other"))
 		b := h.Owner(h.pid(1, home, "other"))
 		if a != b {
-			h.t.Fatalf("home %d is on the nodes %d and %d", home, a, b)
+			h.Fatalf("home %d is on the nodes %d and %d", home, a, b)
 		}
 		nodes = append(nodes, a)
 	}
@@ -111,7 +107,7 @@ func (h *movingHomes) owners() (nodes []int) {
 
 // joins adds a node, and checks that it has homes within the limit, and that no step is cut.
 func (h *movingHomes) joins(limit time.Duration) {
-	h.t.Helper()
+	h.Helper()
 	h.owners()
 	added := h.Add()
 	for end := time.Now().Add(limit); time.Now().Before(end); {
@@ -119,7 +115,7 @@ func (h *movingHomes) joins(limit time.Duration) {
 		h.owners()
 	}
 	if owners := h.owners(); !slices.Contains(owners, added) || h.cut.Load() > 0 {
-		h.t.Errorf("the homes are on the nodes %v, and %d steps were cut", owners, h.cut.Load())
+		h.Errorf("the homes are on the nodes %v, and %d steps were cut", owners, h.cut.Load())
 	}
 }
 
@@ -137,7 +133,7 @@ func TestMoveBetweenSteps(t *testing.T) {
 
 // TestMoveOfOverlappingSteps adds a node while some step runs in each home at any time.
 func TestMoveOfOverlappingSteps(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		h := startHomes(t, 1, cajun.WithProcessReplay(false))
 		for i := range 4 {
 			h.work(i%2, fmt.Sprint(i), time.Minute)
@@ -149,7 +145,7 @@ func TestMoveOfOverlappingSteps(t *testing.T) {
 
 // TestMoveHoldsNoNeighbour lets a move wait for long steps. Short ones go on, except for the first hold.
 func TestMoveHoldsNoNeighbour(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		h := startHomes(t, 1, cajun.WithProcessReplay(false))
 		h.work(0, "long", 100*time.Second)
 		h.work(0, "short", 4*time.Second)
@@ -185,7 +181,7 @@ func TestWaitingMoveEnds(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				h := startHomes(t, 1, cajun.WithProcessReplay(false))
 				h.work(0, "a", 4*time.Minute)
 				h.Add()
@@ -204,7 +200,7 @@ func TestWaitingMoveEnds(t *testing.T) {
 }
 
 func (h *movingHomes) drain(node int, limit time.Duration) error {
-	ctx, cancel := context.WithTimeout(h.t.Context(), limit)
+	ctx, cancel := context.WithTimeout(h.Context(), limit)
 	defer cancel()
 	return h.Node(node).Drain(ctx)
 }
@@ -215,7 +211,7 @@ func TestStepsBeginDuringDrain(t *testing.T) {
 		50 * time.Second: {begun: 1 + 7}, 150 * time.Second: {begun: 1 + 13}, 250 * time.Second: {begun: 1 + 13, cut: 1},
 	} {
 		t.Run(long.String(), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				h := startHomes(t, 1, cajun.WithProcessReplay(false))
 				h.work(0, "long", long)
 				h.work(0, "short", 8*time.Second)

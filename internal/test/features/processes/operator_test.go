@@ -12,20 +12,19 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 // change changes the first process of order 17 with this status for an operator.
-func change(t *testing.T, c *cajuntest.Cluster, status adminv1.Process_Status, to adminv1.ProcessChange) error {
+func change(t *testing.T, c *harness.World, status adminv1.Process_Status, to adminv1.ProcessChange) error {
 	t.Helper()
 	admin := extend.Engine(c.Client()).Admin()
 	var id uint64
-	until(t, "a process with the status "+status.String(), func() bool {
+	harness.Until(t, time.Minute, "a process with the status "+status.String(), func() bool {
 		r, err := admin.GetActor(t.Context(), &adminv1.GetActorRequest{Kind: orders.Name, Key: "17"})
 		if err != nil {
 			t.Fatal(err)
@@ -47,7 +46,7 @@ func change(t *testing.T, c *cajuntest.Cluster, status adminv1.Process_Status, t
 // TestCancel cancels a process that runs, one that waits, and one that waits for its turn. Their code does not run any more,
 // also not to undo something, and the next process of the method begins.
 func TestCancel(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		for _, replay := range []bool{false, true} {
 			s := newServices()
 			ended := make(chan error, 1)
@@ -78,7 +77,7 @@ func TestCancel(t *testing.T) {
 			for n := range int64(3) {
 				begin(t, pid, n+1)
 			}
-			until(t, "the hotel is booked", func() bool { return strings.Contains(shown(t, c, pid), "hotel…") })
+			harness.Until(t, time.Minute, "the hotel is booked", func() bool { return strings.Contains(shown(t, c, pid), "hotel…") })
 			for _, status := range []adminv1.Process_Status{adminv1.Process_STATUS_RUNNING, adminv1.Process_STATUS_WAITING} {
 				if err := change(t, c, status, adminv1.ProcessChange_PROCESS_CHANGE_CANCEL); err != nil {
 					t.Fatal(err)
@@ -91,7 +90,7 @@ func TestCancel(t *testing.T) {
 			if _, err := approve.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
 				t.Fatal(err)
 			}
-			until(t, "four records", func() bool {
+			harness.Until(t, time.Minute, "four records", func() bool {
 				return shown(t, c, pid) == "CANCELLED: flight, hotel…; CANCELLED: approval…; ENDED: end of 2; ENDED: end"
 			})
 			if s.count("undo")+s.count("late")+s.count("end of 1")+s.count("end of 4200") > 0 {
@@ -103,11 +102,11 @@ func TestCancel(t *testing.T) {
 
 // TestRetryNow brings the next run of a failed process forward.
 func TestRetryNow(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		kind := cajun.Kind{Name: orders.Name, Delivery: orders.Delivery}
 		slow := cajun.NewOneWay[*wrapperspb.Int64Value](&kind, "Fulfil", cajun.MethodOptions{Retry: guarantee.RetryPolicy{InitialBackoff: day, MaxBackoff: day}})
-		c := neutral.Start(t, 2, cajun.HostWithState(&kind, newOrder, cajun.Handle(status, (*order).Status),
+		c := harness.Start(t, 2, cajun.HostWithState(&kind, newOrder, cajun.Handle(status, (*order).Status),
 			cajun.HandleProcess(slow, func(p *process, _ *wrapperspb.Int64Value) error {
 				if err := p.Step("charge", func(_ context.Context, key string) error {
 					if s.call("charge", key) == 1 {
@@ -136,7 +135,7 @@ func TestRetryNow(t *testing.T) {
 
 // TestSkipWait ends waits before their time. Only test clusters allow that.
 func TestSkipWait(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const skip = adminv1.ProcessChange_PROCESS_CHANGE_SKIP_WAIT
 		code := func(p *process, _ *wrapperspb.Int64Value) error {
 			p.Sleep("night", 8*time.Hour)
@@ -145,7 +144,7 @@ func TestSkipWait(t *testing.T) {
 		}
 		c, pid := start(t, code)
 		for _, step := range []string{"night…", "approval…"} {
-			until(t, step, func() bool {
+			harness.Until(t, time.Minute, step, func() bool {
 				return strings.HasPrefix(shown(t, c, pid), "WAITING") && strings.HasSuffix(shown(t, c, pid), step)
 			})
 			if err := change(t, c, adminv1.Process_STATUS_WAITING, skip); err != nil {
@@ -165,7 +164,7 @@ func TestSkipWait(t *testing.T) {
 
 // TestSlowStep lists a step that has run for more than a minute, but no wait.
 func TestSlowStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		end := make(chan bool)
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			return cajun.All(p, "both", 0, pausing("night", 8*time.Hour), func(p *process) error {
@@ -173,7 +172,7 @@ func TestSlowStep(t *testing.T) {
 			})
 		}, cajun.WithProcessReplay(false))
 		defer close(end)
-		until(t, "both steps run", func() bool { return strings.Contains(shown(t, c, pid), "night…, charge…") })
+		harness.Until(t, time.Minute, "both steps run", func() bool { return strings.Contains(shown(t, c, pid), "night…, charge…") })
 		slow := func() []*adminv1.SlowStep {
 			r, err := extend.Engine(c.Client()).Admin().ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))
 			if err != nil {
@@ -196,7 +195,7 @@ func TestSlowStep(t *testing.T) {
 
 // TestDeadProcessShown shows the steps of a process that is a dead letter. It can be retried and cancelled like others.
 func TestDeadProcessShown(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			call := func(name string, works bool) error {
@@ -211,7 +210,7 @@ func TestDeadProcessShown(t *testing.T) {
 			return errors.Join(call("flight", true), call("charge", false))
 		})
 		for range 2 {
-			until(t, "a dead letter", func() bool { return shown(t, c, pid) == "DEAD: flight, charge!" })
+			harness.Until(t, time.Minute, "a dead letter", func() bool { return shown(t, c, pid) == "DEAD: flight, charge!" })
 			if err := change(t, c, adminv1.Process_STATUS_DEAD, adminv1.ProcessChange_PROCESS_CHANGE_RETRY); err != nil {
 				t.Fatal(err)
 			}

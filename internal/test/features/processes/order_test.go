@@ -5,10 +5,12 @@ import (
 	"errors"
 	"fmt"
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 type receipt struct{ ID string }
@@ -18,7 +20,7 @@ func TestOrderSurvivesKills(t *testing.T) {
 	t.Parallel()
 	for _, answers := range []bool{true, false} {
 		t.Run(fmt.Sprint("answers ", answers), func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				s := newServices()
 				charged := make(chan struct{})
 				c, pid := start(t, func(p *process, r *wrapperspb.Int64Value) error {
@@ -50,7 +52,7 @@ func TestOrderSurvivesKills(t *testing.T) {
 				<-charged
 				c.Kill(c.Owner(pid))
 				await(t, pid, "receipt")
-				until(t, "the mail", func() bool { return s.count("mail") >= 4 })
+				harness.Until(t, time.Minute, "the mail", func() bool { return s.count("mail") >= 4 })
 				c.Kill(c.Owner(pid)) // while the process waits
 				await(t, pid, "receipt")
 				c.Advance(29 * day)

@@ -12,7 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file tests that an attempt which is due begins, although its run never comes to rest.
@@ -25,7 +25,7 @@ func TestAttemptsOfABusyActor(t *testing.T) {
 		run := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", cajun.MethodOptions{})
 		tell := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Tell", cajun.MethodOptions{})
 		work := cajun.NewMethod[*wrapperspb.BoolValue, *wrapperspb.BoolValue](kind, "Work", cajun.MethodOptions{})
-		c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
+		c := harness.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
 			cajun.Handle(work, func(o *order, ctx context.Context, r *wrapperspb.BoolValue) (*wrapperspb.BoolValue, error) {
 				time.Sleep(20 * time.Millisecond)
 				return r, errors.Join(tell.Send(ctx, cajun.NewPid(o.self, kind, "18"), wrapperspb.Int64(1)), o.set("n", o.number("n")+1))
@@ -119,7 +119,7 @@ func TestCrashAfterResend(t *testing.T) {
 			t.Fatal(err)
 		}
 		s.want(t, 3*time.Second, map[string]int{"tool": 4, "other": 2})
-		crash(c)
+		c.Crash(0)
 		s.want(t, time.Minute, map[string]int{"tool": 5, "other": 2})
 	})
 }

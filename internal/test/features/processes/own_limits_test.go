@@ -7,11 +7,12 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestLowerAtOnceOfCalls lowers the limit from 4 to 2 while calls wait in the line. The process n takes n hours.
 func TestLowerAtOnceOfCalls(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var begun atomic.Int64
 		c := startAgents(t, func(p *process, _ int64) (int64, error) {
 			return 0, p.Turn("lower", func(ctx context.Context, o *order) error {
@@ -37,7 +38,7 @@ func TestLowerAtOnceOfCalls(t *testing.T) {
 				t.Fatalf("%d processes have begun after %d hours, want %d", begun.Load(), ended+1, want)
 			}
 			if ended == 0 {
-				restart(c, pid)
+				crashOwner(c, pid)
 			}
 		}
 	})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -34,7 +35,7 @@ func TestManyResultsKeepOrder(t *testing.T) {
 // TestSearchBehindManyResults has a brief state, whose search needs nearly its two seconds before it comes to many results.
 func TestSearchBehindManyResults(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c, pid := startOne(t, func(p *process) error {
 			spend(t.Context(), 1950*time.Millisecond)
 			arrivals(p, 400)
@@ -42,7 +43,7 @@ func TestSearchBehindManyResults(t *testing.T) {
 			return setEnd(p, isSeen)
 		}, cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))
 		sleeps(t, c, pid)
-		crash(c)
+		c.Crash(0)
 		answer(t, pid, true)
 		answer(t, pid, false)
 		if !await(t, pid, "end").GetBoolValue() {
@@ -60,7 +61,7 @@ func arrivals(p *process, n int) string {
 
 // TestRetryBesideManyResults has a step whose retries need new runs. These must still come to the next step of the other branch.
 func TestRetryBesideManyResults(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		startOne(t, func(p *process) error {
 			return cajun.All(p, "group", 0, func(p *process) error {
@@ -93,7 +94,7 @@ func TestOrderAroundManyResults(t *testing.T) {
 
 // TestRivalBehindManyResults wants no attempt before the other branch has looked whether it wins.
 func TestRivalBehindManyResults(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		y := &payment{attempts: make(chan any, 100)}
 		c, _ := startOne(t, func(p *process) error {
 			isAtWait := new(atomic.Bool)

@@ -4,8 +4,10 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestPanicUndoesNothing has a compensation before a panic. It must not run, whether the process is mended or recovers.
@@ -28,7 +30,7 @@ func TestPanicUndoesNothing(t *testing.T) {
 				return setEnd(p, 1)
 			}, mode)
 			if !recovers {
-				until(t, "the panic", func() bool { return strings.Contains(failure(t, c, pid), "a bug") })
+				harness.Until(t, time.Minute, "the panic", func() bool { return strings.Contains(failure(t, c, pid), "a bug") })
 				s.call("mended", "")
 			}
 			await(t, pid, "end")

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // The queue has admitted a retry, whose replay is slow. Pause returns meanwhile, so the attempt has to wait for Resume.
@@ -21,12 +21,12 @@ func TestPauseStopsAdmittedRetry(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				var attempts atomic.Int64
 				var isHeld atomic.Bool
 				release := make(chan struct{})
 				queued := cajun.NewOneWay[*wrappedInt](orders, "Fulfil", cajun.MethodOptions{Queue: new(cajun.QueueOptions)})
-				c := neutral.Start(t, 1, cajun.WithProcessReplay(false), hostMethod(queued, func(p *process, _ *wrappedInt) error {
+				c := harness.Start(t, 1, cajun.WithProcessReplay(false), hostMethod(queued, func(p *process, _ *wrappedInt) error {
 					if attempts.Load() == 1 && !isHeld.Swap(true) {
 						<-release
 					}
@@ -46,16 +46,16 @@ func TestPauseStopsAdmittedRetry(t *testing.T) {
 				pid := cajun.NewPid(c.Client(), orders, "17")
 				queue := cajun.QueueOf(orderPid{pid}.Fulfil)
 				begin(t, pid, 1)
-				until(t, "the replay", isHeld.Load)
+				harness.Until(t, time.Minute, "the replay", isHeld.Load)
 
-				must(t, queue.Pause(t.Context()))
+				c.Must(queue.Pause(t.Context()))
 				close(release)
 				time.Sleep(time.Minute)
 				if n := attempts.Load(); n != 1 {
 					t.Fatalf("%d attempts have begun in the pause", n-1)
 				}
 
-				must(t, queue.Resume(t.Context()))
+				c.Must(queue.Resume(t.Context()))
 				if n := await(t, pid, "end").GetNumberValue(); n != 2 {
 					t.Errorf("the attempt after the pause has the number %v", n)
 				}

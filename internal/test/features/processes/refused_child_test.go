@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // An inbound interceptor refuses the start of a child. The parent gets that error as soon as no attempt follows.
@@ -32,7 +32,7 @@ func TestRefusedChildFailsParent(t *testing.T) {
 	} {
 		for _, key := range []string{"child", "parent"} {
 			t.Run(name+" at "+key, func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) {
+				harness.FakeTime(t, func(t *testing.T) {
 					var isAway atomic.Bool
 					refuse := around(func(ctx context.Context, call cajun.Call, req proto.Message, next cajun.Invoker) (proto.Message, error) {
 						switch {
@@ -80,7 +80,7 @@ func TestRefusedChildFailsParent(t *testing.T) {
 
 // TestFailedActivationDoesNotRefuseChild has a constructor whose own token has expired for a while. That says nothing about the start.
 func TestFailedActivationDoesNotRefuseChild(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		renewed := time.Now().Add(3 * time.Second)
 		construct := func(self *cajun.Self, state *structpb.Struct) (*order, error) {
 			if self.Key() == "child" && time.Now().Before(renewed) {
@@ -93,7 +93,7 @@ func TestFailedActivationDoesNotRefuseChild(t *testing.T) {
 			return reply.GetValue(), err
 		})
 		child := replying(func(_ *process, n int64) (int64, error) { return n + 1, nil })
-		c := neutral.Start(t, 3, cajun.HostWithState(agents, construct, cajun.HandleProcessWithReply(plan, parent.run),
+		c := harness.Start(t, 3, cajun.HostWithState(agents, construct, cajun.HandleProcessWithReply(plan, parent.run),
 			cajun.HandleProcessWithReply(shared, child.run)))
 
 		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)

@@ -11,12 +11,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // This file deploys new code for the steps of loops, branches and compensations.
-
-type part = func(*process) error
 
 // surroundings returns the places at which a part of a process can stand.
 func surroundings() map[string]func(*process, part) error {
@@ -157,7 +156,7 @@ func rest(p *process) error { p.Sleep("rest", 5*time.Second); return nil }
 
 // TestRenameInLoop is the quick form of TestRenameInEachPlace.
 func TestRenameInLoop(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		r := newPayroll(4, "all")
 		r.check(t, cajun.Options(), 3, r.inLoop)
 	})

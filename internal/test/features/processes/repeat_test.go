@@ -10,9 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // This file has deployments and crashes after which a process could repeat an effect, or lose the steps behind it.
@@ -38,24 +37,17 @@ func (s *services) lengthy(p *process, name string) error {
 	})
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // wantStop waits until the process of order 17 has stopped at a difference in its code, with all these texts in its reason.
-func wantStop(t *testing.T, c *cajuntest.Cluster, texts ...string) {
+func wantStop(t *testing.T, c *harness.World, texts ...string) {
 	t.Helper()
 	wantStopOf(t, c, orders, "17", texts...)
 }
 
 // wantStopOf is wantStop for any actor.
-func wantStopOf(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string, texts ...string) {
+func wantStopOf(t *testing.T, c *harness.World, kind *cajun.Kind, key string, texts ...string) {
 	t.Helper()
 	var reason string
-	until(t, "the stop", func() bool {
+	harness.Until(t, time.Minute, "the stop", func() bool {
 		reason = failureIn(t, c, kind, key)
 		return strings.Contains(reason, "has stopped, because its code differs")
 	})
@@ -85,7 +77,7 @@ func TestContinueBeforeStoredSteps(t *testing.T) {
 				s := newServices()
 				var rounds atomic.Int64
 				rounds.Store(6)
-				c := neutral.Start(t, 1, mode, host(func(p *process, first *wrappedInt) error {
+				c := harness.Start(t, 1, mode, host(func(p *process, first *wrappedInt) error {
 					if first.GetValue() > 0 {
 						return s.note(p, "next round")
 					}
@@ -105,7 +97,7 @@ func TestContinueBeforeStoredSteps(t *testing.T) {
 				time.Sleep(time.Second)
 
 				rounds.Store(2)
-				crash(c)
+				c.Crash(0)
 				s.want(t, 2*time.Minute, map[string]int{"next round": 0})
 				wantStop(t, c, `"pay 2"`)
 
@@ -133,7 +125,7 @@ func TestRollbackDuringRetry(t *testing.T) {
 		time.Sleep(time.Second)
 
 		isBack.Store(true)
-		crash(c)
+		c.Crash(0)
 		s.want(t, 20*time.Second, map[string]int{"pay": 1, "charge": 0})
 		wantStop(t, c, `"pay"`, `"charge"`)
 
@@ -156,7 +148,7 @@ func TestRenameAfterCrashInFirstAttempt(t *testing.T) {
 					}
 					return s.lengthy(p, "charge")
 				}, mode)
-				until(t, "the charge", func() bool { return s.count("charge") == 1 })
+				harness.Until(t, time.Minute, "the charge", func() bool { return s.count("charge") == 1 })
 
 				c.Kill(0)
 				isDeployed.Store(true)
@@ -194,22 +186,22 @@ func TestUnscheduleAfterCrashAndMove(t *testing.T) {
 				s := newServices()
 				kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce, Shards: 1}
 				method := cajun.NewOneWay[*wrappedInt](kind, "Fulfil", queuesOfMethods()[name])
-				c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
+				c := harness.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(method, func(p *process, _ *wrappedInt) error {
 					return errors.Join(s.lengthy(p, "charge"), s.note(p, "deliver"))
 				})))
 				pid := sender{cajun.NewPid(c.Client(), kind, "17"), method}
-				must(t, cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "renewal", After: time.Second}))
+				c.Must(cajun.Schedule(t.Context(), pid.Fulfil, number(1), cajun.Timer{Name: "renewal", After: time.Second}))
 				s.want(t, 5*time.Second, map[string]int{"charge": 1})
 
-				must(t, cajun.QueueOf(pid.Fulfil).Pause(t.Context()))
-				crash(c)
+				c.Must(cajun.QueueOf(pid.Fulfil).Pause(t.Context()))
+				c.Crash(0)
 				time.Sleep(20 * time.Second)
-				must(t, c.Node(0).Drain(t.Context()))
-				must(t, c.Node(0).Close())
+				c.Must(c.Node(0).Drain(t.Context()))
+				c.Must(c.Node(0).Close())
 				c.Restart(0)
 
-				must(t, cajun.Unschedule(t.Context(), pid, "renewal"))
-				must(t, cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
+				c.Must(cajun.Unschedule(t.Context(), pid, "renewal"))
+				c.Must(cajun.QueueOf(pid.Fulfil).Resume(t.Context()))
 				s.want(t, 2*time.Minute, map[string]int{"deliver": 1})
 			})
 		})
@@ -236,19 +228,19 @@ func TestCancelBehindResentProcess(t *testing.T) {
 					p.Compensate(func(p *process) error { return s.note(p, "refund") })
 					return 0, s.lengthy(p, "charge")
 				})
-				c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcessWithReply(method, book.run)))
+				c := harness.Start(t, 1, mode, cajun.HostWithState(kind, newOrder, cajun.HandleProcessWithReply(method, book.run)))
 				pid := requester{cajun.NewPid(c.Client(), kind, "17"), method}
 				later(t.Context(), pid.Book, 1)()
 				later(t.Context(), pid.Book, 2)
 				s.want(t, 5*time.Second, map[string]int{"charge": 1})
 
-				must(t, cajun.QueueOfCall(pid.Book).Pause(t.Context()))
-				crash(c)
-				must(t, c.Client().Resend(t.Context(), letter(t, c)))
+				c.Must(cajun.QueueOfCall(pid.Book).Pause(t.Context()))
+				c.Crash(0)
+				c.Must(c.Client().Resend(t.Context(), letter(t, c)))
 				time.Sleep(5 * time.Second)
 
-				must(t, cajun.Cancel(t.Context(), pid.Book))
-				must(t, cajun.QueueOfCall(pid.Book).Resume(t.Context()))
+				c.Must(cajun.Cancel(t.Context(), pid.Book))
+				c.Must(cajun.QueueOfCall(pid.Book).Resume(t.Context()))
 				s.want(t, time.Minute, map[string]int{"charge": 1, "refund": 1})
 			})
 		})

@@ -12,11 +12,10 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
@@ -57,8 +56,8 @@ func (f replying) run(p *process, n *wrappedInt) (*wrappedInt, error) {
 }
 
 // startAgents starts a cluster. Plan runs parent, and the other processes run child.
-func startAgents(t *testing.T, parent, child replying, opts ...cajun.Option) *cajuntest.Cluster {
-	return neutral.Start(t, 3, cajun.Options(opts...), cajun.HostWithState(agents, newOrder, cajun.HandleProcessWithReply(plan, parent.run),
+func startAgents(t *testing.T, parent, child replying, opts ...cajun.Option) *harness.World {
+	return harness.Start(t, 3, cajun.Options(opts...), cajun.HostWithState(agents, newOrder, cajun.HandleProcessWithReply(plan, parent.run),
 		cajun.HandleProcessWithReply(research, child.run), cajun.HandleProcessWithReply(shared, child.run), cajun.Handle(dismiss, (*order).Remove),
 		cajun.Handle(hurry, func(o *order, ctx context.Context, n *wrappedInt) (*wrappedInt, error) {
 			return agent(o.self, "other").Research(ctx, n)
@@ -84,10 +83,8 @@ func later(ctx context.Context, method func(context.Context, *wrappedInt) (*wrap
 	return func() string { return <-result }
 }
 
-func restart(c *cajuntest.Cluster, pid agentPid) {
-	owner := c.Owner(pid.Pid)
-	c.Kill(owner)
-	c.Restart(owner)
+func crashOwner(c *harness.World, pid agentPid) {
+	c.Crash(c.Owner(pid.Pid))
 }
 
 func TestSlowCall(t *testing.T) {
@@ -112,7 +109,7 @@ func TestSlowCall(t *testing.T) {
 		keyless := later(t.Context(), pid.Research, 2)
 		local := later(keyed(), agent(c.Node((c.Owner(pid.Pid)+1)%3), "a").Research, 1)
 		time.Sleep(5 * time.Second)
-		restart(c, pid)
+		crashOwner(c, pid)
 		if got := fmt.Sprint(again(), keyless(), local(), later(keyed(), agent(c.Node(c.Owner(pid.Pid)), "a").Research, 1)()); got != "2422" {
 			t.Errorf("the replies are %s", got)
 		}
@@ -123,8 +120,8 @@ func TestSlowCall(t *testing.T) {
 // TestEachEndIsAnswered ends a process in each way, for a caller and for a parent.
 func TestEachEndIsAnswered(t *testing.T) {
 	long := func(p *process, _ int64) (int64, error) { p.Sleep("long", day); return 0, nil }
-	operator := func(to adminv1.ProcessChange) func(context.Context, *cajuntest.Cluster) error {
-		return func(ctx context.Context, c *cajuntest.Cluster) error {
+	operator := func(to adminv1.ProcessChange) func(context.Context, *harness.World) error {
+		return func(ctx context.Context, c *harness.World) error {
 			admin := extend.Engine(c.Client()).Admin()
 			r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "child"})
 			if err == nil {
@@ -135,7 +132,7 @@ func TestEachEndIsAnswered(t *testing.T) {
 	}
 	for want, end := range map[string]struct {
 		child replying
-		act   func(context.Context, *cajuntest.Cluster) error
+		act   func(context.Context, *harness.World) error
 	}{
 		"42":                                     {child: func(p *process, n int64) (int64, error) { return 42, nil }},
 		"out_of_range: too far":                  {child: func(*process, int64) (int64, error) { return 0, connect.NewError(connect.CodeOutOfRange, "too far") }},
@@ -147,11 +144,11 @@ func TestEachEndIsAnswered(t *testing.T) {
 			}
 			return n, nil
 		}},
-		"canceled: the process was cancelled": {long, func(ctx context.Context, c *cajuntest.Cluster) error {
+		"canceled: the process was cancelled": {long, func(ctx context.Context, c *harness.World) error {
 			return cajun.Cancel(ctx, agent(c.Client(), "child").Research)
 		}},
 		"canceled: an operator": {long, operator(adminv1.ProcessChange_PROCESS_CHANGE_CANCEL)},
-		"not_found: the actor of the process was deleted": {long, func(ctx context.Context, c *cajuntest.Cluster) error {
+		"not_found: the actor of the process was deleted": {long, func(ctx context.Context, c *harness.World) error {
 			_, err := dismiss.Call(ctx, agent(c.Client(), "child").Pid, new(wrappedBool))
 			return err
 		}},
@@ -199,7 +196,7 @@ func TestManyChildren(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				d := new(diary)
 				var running, most atomic.Int32
 				c := startAgents(t, func(p *process, _ int64) (sum int64, _ error) {
@@ -227,7 +224,7 @@ func TestManyChildren(t *testing.T) {
 				if name == "full queue" && most.Load() != 4 {
 					t.Errorf("%d children have run at once", most.Load())
 				}
-				restart(c, pid)
+				crashOwner(c, pid)
 				if got := result(); got != fmt.Sprint(of.children*(of.children+1)/2) || len(d.names) != of.children {
 					t.Errorf("the sum is %s after %d children", got, len(d.names))
 				}
@@ -265,7 +262,7 @@ func TestCancellationReachesChildren(t *testing.T) {
 						t.Fatal(err)
 					}
 					time.Sleep(crashAt)
-					restart(c, pid)
+					crashOwner(c, pid)
 					d.want(t, 2*time.Minute, want)
 					result()
 				})
@@ -275,7 +272,7 @@ func TestCancellationReachesChildren(t *testing.T) {
 }
 
 func TestRefusedAwaits(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c := startAgents(t, func(p *process, n int64) (int64, error) {
 			methods := []func(context.Context, *wrappedInt) (*wrappedInt, error){agent(p, p.Key()).Plan, agent(p, "a").Hurry, agent(p, "").Research,
 				func(ctx context.Context, n *wrappedInt) (*wrappedInt, error) { return agent(p, "a").Research(ctx, n) }}
@@ -314,7 +311,7 @@ func TestPostponedChildBesideStep(t *testing.T) {
 
 // TestCancelBesideManyCallers has more callers than a node has numbers for the calls to one actor. One came through a gateway.
 func TestCancelBesideManyCallers(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c := startAgents(t, nil, func(p *process, _ int64) (int64, error) { p.Sleep("long", day); return 0, nil })
 		pid := agent(c.Client(), "a")
 		var results []func() string
@@ -339,7 +336,7 @@ func TestCancelBesideManyCallers(t *testing.T) {
 
 // TestInternalTextStaysInternal passes the error of a step through a turn, and returns the connect error in it.
 func TestInternalTextStaysInternal(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c := startAgents(t, nil, func(p *process, n int64) (int64, error) {
 			cause := []error{errBusy, connect.NewError(connect.CodeOutOfRange, "too far")}[n]
 			err := failWith(p, "a", cajun.Final(cause))
@@ -384,8 +381,8 @@ func TestCallOfProcessInStep(t *testing.T) {
 
 // TestEndOfParentCancelsChild ends a parent without its code.
 func TestEndOfParentCancelsChild(t *testing.T) {
-	for name, end := range map[string]func(context.Context, *cajuntest.Cluster) error{
-		"operator": func(ctx context.Context, c *cajuntest.Cluster) error {
+	for name, end := range map[string]func(context.Context, *harness.World) error{
+		"operator": func(ctx context.Context, c *harness.World) error {
 			admin := extend.Engine(c.Client()).Admin()
 			r, err := admin.GetActor(ctx, &adminv1.GetActorRequest{Kind: agents.Name, Key: "parent"})
 			if err == nil {
@@ -394,7 +391,7 @@ func TestEndOfParentCancelsChild(t *testing.T) {
 			}
 			return err
 		},
-		"deletion": func(ctx context.Context, c *cajuntest.Cluster) error {
+		"deletion": func(ctx context.Context, c *harness.World) error {
 			_, err := dismiss.Call(ctx, agent(c.Client(), "parent").Pid, new(wrappedBool))
 			return err
 		},

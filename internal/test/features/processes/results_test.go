@@ -14,6 +14,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // returning returns the three sorts of steps that have a result.
@@ -42,7 +43,7 @@ func TestResultsComeBack(t *testing.T) {
 	}
 	for sort, step := range returning(result{nil, structpb.NewStringValue("a"), int64(1<<62 + 1)}) {
 		t.Run(sort, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				_, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 					r := step(p)
 					return setEnd(p, fmt.Sprintf("%v %s %v", r.None == nil, r.Oneof.GetStringValue(), r.id))
@@ -59,7 +60,7 @@ func TestRefusedResultIsADeadLetter(t *testing.T) {
 	t.Parallel()
 	for sort, step := range returning(struct{ Err error }{errors.New("no")}) {
 		t.Run(sort, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error { step(p); return setEnd(p, 1) })
 				if l := letter(t, c); l.Attempts != 1 || !strings.Contains(l.Reason, "result.Err is an error") {
 					t.Errorf("%d attempts: %s", l.Attempts, l.Reason)
@@ -94,7 +95,7 @@ func TestTextOfFinalErrors(t *testing.T) {
 		"unknown: a: unknown\nno 0":              fmt.Errorf("a: %w", final(errors.Join((*connect.Error)(nil), no))),
 		"unknown: <nil> (the error is a nil *fs": final((*fs.PathError)(nil)),
 	}
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		_, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			for want, err := range cases {
 				for _, got := range []error{
@@ -114,7 +115,7 @@ func TestTextOfFinalErrors(t *testing.T) {
 
 // TestFinalAroundTheErrorOfAStep checks the reason of the dead letter, and that it continues at the step that has failed.
 func TestFinalAroundTheErrorOfAStep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var calls atomic.Int32
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			if err := p.Step("charge", func(context.Context, string) error {

@@ -11,12 +11,11 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 var errBusy = errors.New("429")
@@ -78,7 +77,7 @@ func TestPauseBelongsToItsStep(t *testing.T) {
 		if err != nil || time.Until(shown.GetProcesses()[0].GetNextRun().AsTime()).Round(time.Minute) != time.Hour {
 			t.Errorf("operators see the processes %v (error %v)", shown.GetProcesses(), err)
 		}
-		crash(c)
+		c.Crash(0)
 		s.want(t, 2*time.Minute, map[string]int{"tool": 1, "page 7": 1, "remind": 1})
 		answer(t, pid, true)
 		s.want(t, 57*time.Minute, map[string]int{"tool": 1, "thank": 1})
@@ -112,11 +111,11 @@ func limit(attempts int) cajun.MethodOptions {
 }
 
 // startWith starts a process whose method has these options, on a cluster with one node.
-func startWith(t *testing.T, options cajun.MethodOptions, f func(*process) error, mode cajun.Option) *cajuntest.Cluster {
+func startWith(t *testing.T, options cajun.MethodOptions, f func(*process) error, mode cajun.Option) *harness.World {
 	t.Helper()
 	kind := &cajun.Kind{Name: orders.Name, Delivery: guarantee.ExactlyOnce}
 	method := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", options)
-	c := neutral.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
+	c := harness.Start(t, 1, mode, cajun.HostWithState(kind, newOrder,
 		cajun.HandleProcess(method, func(p *process, _ *wrapperspb.Int64Value) error { return f(p) })))
 	if err := method.Send(t.Context(), cajun.NewPid(c.Client(), kind, "17"), wrapperspb.Int64(1)); err != nil {
 		t.Fatal(err)
@@ -259,7 +258,7 @@ func TestSlowCodeBesideAPause(t *testing.T) {
 
 // TestTooManyMessagesInATurn has a turn that no attempt can get through.
 func TestTooManyMessagesInATurn(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c, _ := startOne(t, func(p *process) error {
 			return p.Turn("spawn", func(ctx context.Context, o *order) (err error) {
 				for i := 0; i < 100 && err == nil; i++ {

@@ -15,6 +15,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -46,7 +47,7 @@ func TestStepsHaveContextOfStart(t *testing.T) {
 		"no provider": {trace.FlagsSampled, cajun.Options()},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				ctx := inTrace(t, c.flags)
 				want := fmt.Sprintf(`"acme" "plan=gold" %v %v`, trace.TraceID{7}, c.flags.IsSampled())
 				seen, intercepted := newServices(), newServices()
@@ -78,7 +79,7 @@ func TestStepsHaveContextOfStart(t *testing.T) {
 				pid := agent(cluster.Client(), "a")
 				reply := later(ctx, pid.Plan, 1)
 				time.Sleep(time.Second)
-				restart(cluster, pid)
+				crashOwner(cluster, pid)
 				if got := reply(); !strings.Contains(got, "give up") {
 					t.Errorf("the reply is %s", got)
 				}
@@ -93,7 +94,7 @@ func TestStepsHaveContextOfStart(t *testing.T) {
 
 // TestStepsOfTimersBeginTraces wants the runs of a timer outside of the trace that has set it, with its header and its baggage.
 func TestStepsOfTimersBeginTraces(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		neutral.Except(t, neutral.Tracing)
 		look := func(ctx context.Context, _ string) error {
 			got := describeContext(ctx)
@@ -102,7 +103,7 @@ func TestStepsOfTimersBeginTraces(t *testing.T) {
 			}
 			return nil
 		}
-		c := neutral.Start(t, 1, cajun.WithTracerProvider(sdk.NewTracerProvider()), host(func(p *process, _ *wrappedInt) error {
+		c := harness.Start(t, 1, cajun.WithTracerProvider(sdk.NewTracerProvider()), host(func(p *process, _ *wrappedInt) error {
 			return errors.Join(p.Step("step", look), p.Turn("turn", func(ctx context.Context, _ *order) error { return look(ctx, "") }), setEnd(p, true))
 		}))
 		pid := orderPid{cajun.NewPid(c.Client(), orders, "17")}
@@ -132,7 +133,7 @@ func TestStepInterceptors(t *testing.T) {
 	} {
 		for _, isTurn := range []bool{false, true} {
 			t.Run(fmt.Sprint(name, " turn=", isTurn), func(t *testing.T) {
-				fakeTime(t, func(t *testing.T) {
+				harness.FakeTime(t, func(t *testing.T) {
 					var runs atomic.Int64
 					attempt := func(ctx context.Context, _ string) (int64, error) {
 						runs.Add(1)
@@ -187,7 +188,7 @@ func BenchmarkStepInterceptor(b *testing.B) {
 	})
 	for name, option := range map[string]cajun.Option{"without": cajun.Options(), "with": cajun.WithSteps(layer("a"))} {
 		b.Run(name, func(b *testing.B) {
-			c := neutral.Start(b, 1, option, cajun.WithProcessReplay(false), cajun.WithProcessHistory(0),
+			c := harness.Start(b, 1, option, cajun.WithProcessReplay(false), cajun.WithProcessHistory(0),
 				cajun.HostWithState(agents, newOrder, cajun.HandleProcessWithReply(plan, code.run)))
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {

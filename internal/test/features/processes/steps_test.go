@@ -13,12 +13,12 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestParallelSteps has steps in several branches, one of which fails at first. That failure must not begin a compensation.
 func TestParallelSteps(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		_, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			p.Compensate(func(p *process) error { return s.note(p, "compensate") })
@@ -75,7 +75,7 @@ func TestMistakes(t *testing.T) {
 		"no luck":                 func(*process) error { return cajun.Final(errors.New("no luck")) },
 	} {
 		t.Run(want, func(t *testing.T) {
-			fakeTime(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error { return f(p) })
 				if l := letter(t, c); l.Attempts != 1 || !strings.Contains(l.Reason, want) {
 					t.Errorf("%d attempts: %s", l.Attempts, l.Reason)
@@ -90,7 +90,7 @@ func TestMistakes(t *testing.T) {
 
 // TestFinalError checks that all runs get the same error from a step, with its code and text.
 func TestFinalError(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var mu sync.Mutex
 		seen := make(map[string]int)
 		s := newServices()
@@ -106,7 +106,7 @@ func TestFinalError(t *testing.T) {
 			return setEnd(p, 1)
 		})
 		await(t, pid, "end")
-		until(t, "three runs", func() bool {
+		harness.Until(t, time.Minute, "three runs", func() bool {
 			mu.Lock()
 			defer mu.Unlock()
 			return seen["permission_denied permission_denied: the bank: declined unknown: no"] >= 2
@@ -119,11 +119,11 @@ func TestFinalError(t *testing.T) {
 
 // TestStepTimeout checks that the context of a step ends after the timeout of the method.
 func TestStepTimeout(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		kind := &cajun.Kind{Name: "shop.v1.Quick", Delivery: orders.Delivery}
 		quick := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Quick", cajun.MethodOptions{Timeout: 50 * time.Millisecond})
 		ended := make(chan error, 10)
-		c := neutral.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(quick,
+		c := harness.Start(t, 1, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(quick,
 			func(p *process, _ *wrapperspb.Int64Value) error {
 				return p.Step("x", func(ctx context.Context, _ string) error {
 					<-ctx.Done()
@@ -144,7 +144,7 @@ func TestStepTimeout(t *testing.T) {
 
 // TestReplay shows that tests find code that relies on the memory of a run.
 func TestReplay(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		for replay, want := range map[bool]string{false: "receipt 42", true: "receipt "} {
 			_, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 				var id string
@@ -162,7 +162,7 @@ func TestReplay(t *testing.T) {
 
 // TestPanic checks that a panic is a failure of the run, also in the step of a branch.
 func TestPanic(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		_, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			_ = cajun.All(p, "all", 0, func(p *process) error {

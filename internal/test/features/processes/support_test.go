@@ -17,11 +17,10 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -44,10 +43,12 @@ type (
 		self  *cajun.Self
 		state *structpb.Struct
 	}
-	wrappedInt  = wrapperspb.Int64Value
-	wrappedBool = wrapperspb.BoolValue
-	process     = cajun.Process[*order]
-	code        func(*process, *wrapperspb.Int64Value) error
+	wrappedInt    = wrapperspb.Int64Value
+	wrappedBool   = wrapperspb.BoolValue
+	wrappedString = wrapperspb.StringValue
+	process       = cajun.Process[*order]
+	code          func(*process, *wrapperspb.Int64Value) error
+	part          = func(*process) error
 )
 
 func newOrder(self *cajun.Self, s *structpb.Struct) (*order, error) { return &order{self, s}, nil }
@@ -107,17 +108,10 @@ func hostMethod(method *cajun.OneWay[*wrappedInt], f code) cajun.Option {
 
 func TestMain(m *testing.M) { os.Exit(thorough.Run(m)) }
 
-// fakeTime runs a test in a bubble of fake time, beside other tests.
-func fakeTime(t *testing.T, test func(*testing.T)) {
-	t.Helper()
-	t.Parallel()
-	bubble.Test(t, test)
-}
-
 // start starts a cluster, and a process of order 17.
-func start(t *testing.T, f code, opts ...cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
+func start(t *testing.T, f code, opts ...cajun.Option) (*harness.World, cajun.Pid) {
 	t.Helper()
-	c := neutral.Start(t, 3, host(f), cajun.Options(opts...))
+	c := harness.Start(t, 3, host(f), cajun.Options(opts...))
 	pid := cajun.NewPid(c.Client(), orders, "17")
 	begin(t, pid, 4200)
 	return c, pid
@@ -144,20 +138,10 @@ func stateOf(t *testing.T, pid cajun.Pid) *structpb.Struct {
 	return s
 }
 
-// until polls until the condition is true. The pauses grow, because a minute of fake time would be many polls.
-func until(t *testing.T, what string, holds func() bool) {
-	t.Helper()
-	for began := time.Now(); !holds(); time.Sleep(max(5*time.Millisecond, time.Since(began)/16)) {
-		if time.Since(began) > time.Minute {
-			t.Fatalf("not after a minute: %s", what)
-		}
-	}
-}
-
 // await waits until a field of the order is set.
 func await(t *testing.T, pid cajun.Pid, field string) (v *structpb.Value) {
 	t.Helper()
-	until(t, "the field "+field, func() bool { v = stateOf(t, pid).GetFields()[field]; return v != nil })
+	harness.Until(t, time.Minute, "the field "+field, func() bool { v = stateOf(t, pid).GetFields()[field]; return v != nil })
 	return v
 }
 
@@ -195,9 +179,9 @@ func (s *services) called() string {
 }
 
 // letter returns the first dead letter.
-func letter(t *testing.T, c *cajuntest.Cluster) (found cajun.DeadLetter) {
+func letter(t *testing.T, c *harness.World) (found cajun.DeadLetter) {
 	t.Helper()
-	until(t, "a dead letter", func() bool {
+	harness.Until(t, time.Minute, "a dead letter", func() bool {
 		for l, err := range c.Client().DeadLetters(neutral.Context(t), orders.Name) {
 			if err != nil {
 				t.Fatal(err)
@@ -211,7 +195,7 @@ func letter(t *testing.T, c *cajuntest.Cluster) (found cajun.DeadLetter) {
 }
 
 // gauge returns the sum of the metrics of a node whose lines contain all texts.
-func gauge(t *testing.T, n *cajun.Node, texts ...string) (sum float64) {
+func gauge(t testing.TB, n *cajun.Node, texts ...string) (sum float64) {
 	t.Helper()
 	for line := range strings.Lines(neutral.Metrics(t, n)) {
 		if strings.HasPrefix(line, "#") || slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(line, s) }) {
@@ -227,9 +211,9 @@ func gauge(t *testing.T, n *cajun.Node, texts ...string) (sum float64) {
 }
 
 // sleeps waits until the process of an actor waits, and has no goroutine.
-func sleeps(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) {
+func sleeps(t *testing.T, c *harness.World, pid cajun.Pid) {
 	t.Helper()
-	until(t, "the process sleeps", func() bool {
+	harness.Until(t, time.Minute, "the process sleeps", func() bool {
 		owner := c.Owner(pid)
 		return owner >= 0 && gauge(t, c.Node(owner), "cajun_processes{", "waiting") > 0 &&
 			gauge(t, c.Node(owner), "cajun_processes{", "running") == 0
@@ -242,13 +226,13 @@ func (s *services) note(p *process, name string) error {
 }
 
 // failure returns the reason why the latest run of an order's process has failed, or "".
-func failure(t *testing.T, c *cajuntest.Cluster, pid cajun.Pid) string {
+func failure(t *testing.T, c *harness.World, pid cajun.Pid) string {
 	t.Helper()
 	return failureIn(t, c, orders, pid.Key())
 }
 
 // failureIn is failure for an actor of any kind.
-func failureIn(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string) string {
+func failureIn(t *testing.T, c *harness.World, kind *cajun.Kind, key string) string {
 	t.Helper()
 	r, _ := extend.Engine(c.Client()).Admin().GetActor(neutral.Context(t), &adminv1.GetActorRequest{Kind: kind.Name, Key: key})
 	for _, p := range r.GetProcesses() { // none while its owner is away
@@ -260,9 +244,9 @@ func failureIn(t *testing.T, c *cajuntest.Cluster, kind *cajun.Kind, key string)
 }
 
 // startOne starts a cluster with one node, and a process of order 17.
-func startOne(t *testing.T, f func(*process) error, opts ...cajun.Option) (*cajuntest.Cluster, cajun.Pid) {
+func startOne(t *testing.T, f func(*process) error, opts ...cajun.Option) (*harness.World, cajun.Pid) {
 	t.Helper()
-	c := neutral.Start(t, 1, host(func(p *process, _ *wrapperspb.Int64Value) error { return f(p) }), cajun.Options(opts...))
+	c := harness.Start(t, 1, host(func(p *process, _ *wrapperspb.Int64Value) error { return f(p) }), cajun.Options(opts...))
 	pid := cajun.NewPid(c.Client(), orders, "17")
 	begin(t, pid, 1)
 	return c, pid
@@ -274,21 +258,15 @@ func inBothModes(t *testing.T, test func(t *testing.T, mode cajun.Option)) {
 	t.Parallel()
 	for name, mode := range map[string]cajun.Option{"replay": cajun.WithProcessReplay(true),
 		"production": cajun.Options(cajun.WithProcessReplay(false), cajun.WithWaitSkipping(false))} {
-		t.Run(name, func(t *testing.T) { fakeTime(t, func(t *testing.T) { test(t, mode) }) })
+		t.Run(name, func(t *testing.T) { harness.FakeTime(t, func(t *testing.T) { test(t, mode) }) })
 	}
 }
 
-// crash kills the only node of a cluster, and starts it again.
-func crash(c *cajuntest.Cluster) {
-	c.Kill(0)
-	c.Restart(0)
-}
-
 // startDeploying starts a process of order 17 with version 0. deploy kills the node, and starts one that has a version and the same f.
-func startDeploying(t *testing.T, f func(*process) error, mode cajun.Option) (_ *cajuntest.Cluster, _ cajun.Pid, deploy func(version uint32)) {
+func startDeploying(t *testing.T, f func(*process) error, mode cajun.Option) (_ *harness.World, _ cajun.Pid, deploy func(version uint32)) {
 	t.Helper()
 	run := func(p *process, _ *wrappedInt) error { return f(p) }
-	c := neutral.Start(t, 0, mode)
+	c := harness.Start(t, 0, mode)
 	node := c.Add(host(run))
 	pid := cajun.NewPid(c.Client(), orders, "17")
 	begin(t, pid, 1)

@@ -15,12 +15,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/randomprocess"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
@@ -71,11 +70,10 @@ func (p grovePid) cancel(ctx context.Context, m randomprocess.Method) error {
 
 // A forest is one scenario of TestTrees.
 type forest struct {
-	t       *testing.T
-	ledger  *randomprocess.Ledger
-	cluster *cajuntest.Cluster
-	chance  seed.Random
-	turns   atomic.Int64
+	*harness.World
+	ledger *randomprocess.Ledger
+	chance seed.Random
+	turns  atomic.Int64
 	// events gets a token for each line of the timeline, while somebody waits for it.
 	events chan struct{}
 
@@ -113,9 +111,9 @@ func (f *forest) Turn(ctx context.Context, o *order, _ string, _ bool) (isStored
 		err = own.cancel(ctx, line.Method)
 	}
 	return sync.OnceValue(func() bool {
-		has, err := groveHas.Call(f.t.Context(), grove(f.cluster.Client(), key).Pid, number(id))
+		has, err := groveHas.Call(f.TB.Context(), grove(f.Client(), key).Pid, number(id))
 		if err != nil {
-			f.t.Error(err)
+			f.Error(err)
 		}
 		return has.GetValue()
 	}), errors.Join(err, o.set(fmt.Sprint(id), 1), o.set("signals", o.number("signals")+1))
@@ -133,7 +131,7 @@ func (f *forest) Await(p *process, name string, child *randomprocess.Program) (i
 }
 
 func (f *forest) Call(ctx context.Context, g *randomprocess.Program) (int64, error) {
-	pid := grove(f.cluster.Client(), g.Key)
+	pid := grove(f.Client(), g.Key)
 	if g.Method == randomprocess.Saga {
 		return 0, pid.Saga(ctx, number(g.ID))
 	}
@@ -142,7 +140,7 @@ func (f *forest) Call(ctx context.Context, g *randomprocess.Program) (int64, err
 }
 
 func (f *forest) Cancel(ctx context.Context, line randomprocess.Line) error {
-	return grove(f.cluster.Client(), line.Key).cancel(ctx, line.Method)
+	return grove(f.Client(), line.Key).cancel(ctx, line.Method)
 }
 
 func (f *forest) host() cajun.Option {
@@ -163,7 +161,7 @@ func (f *forest) signal(ctx context.Context, r *rand.Rand) {
 	for range r.IntN(12) {
 		sleep.For(ctx, faults.UpTo(r, 5*f.ledger.Unit, 50*f.ledger.Unit))
 		line := randomprocess.Line{Key: faults.Pick(r, f.ledger.Keys...), Method: randomprocess.Method(r.IntN(4))}
-		if pid := grove(f.cluster.Client(), line.Key).Pid; r.IntN(6) > 0 {
+		if pid := grove(f.Client(), line.Key).Pid; r.IntN(6) > 0 {
 			_, err := groveSignal.Call(ctx, pid, new(wrappedBool))
 			f.note(fmt.Sprint("Signal to ", line.Key, " returns ", err))
 		} else {
@@ -189,10 +187,10 @@ func (f *forest) disturb(r *rand.Rand, stores *faults.Stores) {
 		f.awaitEvents(1 + r.IntN(faults.Pick(r, 5, 20, 50)))
 		time.Sleep(faults.UpTo(r, 1, time.Millisecond, 3*f.ledger.Unit))
 		f.ledger.Fault(func() {
-			switch i := r.IntN(f.cluster.Size()); r.IntN(6) {
+			switch i := r.IntN(f.Size()); r.IntN(6) {
 			case 0:
 				f.note("NEW node")
-				f.cluster.Add()
+				f.Add()
 			case 1:
 				trouble := (&faults.Injector{Nodes: 1}).Draw(r, faults.Store).Trouble
 				trouble.Metadata = 0
@@ -202,8 +200,7 @@ func (f *forest) disturb(r *rand.Rand, stores *faults.Stores) {
 				stores.SetTrouble(faults.Trouble{})
 			default:
 				f.note(fmt.Sprint("KILL of node ", i))
-				f.cluster.Kill(i)
-				f.cluster.Restart(i)
+				f.Crash(i)
 			}
 		})
 	}
@@ -231,14 +228,14 @@ func playForest(t *testing.T, n uint64) {
 	random := func(stream uint64) *rand.Rand { return rand.New(rand.NewPCG(n, stream)) }
 	r := random(0)
 	stores := faults.NewStores(seed.New(n, 1))
-	f := &forest{t: t, chance: seed.New(n, 2), began: time.Now(), events: make(chan struct{})}
+	f := &forest{chance: seed.New(n, 2), began: time.Now(), events: make(chan struct{})}
 	f.ledger = randomprocess.New(randomprocess.Settings{Keys: []string{"a", "b", "c"}[r.IntN(3):], HasMoreKeys: true, SeesFaults: true, Note: f.note,
 		Unit: faults.Pick(r, time.Millisecond, 10*time.Millisecond, 100*time.Millisecond)})
 	t.Cleanup(func() { time.Sleep(time.Minute); stores.Wait() }) // stopped nodes do not wait for steps that ignore their context
-	f.cluster = neutral.Start(t, faults.Pick(r, 1, 1, 2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
+	f.World = harness.Start(t, faults.Pick(r, 1, 1, 2), f.host(), cajun.WithProcessReplay(n%2 == 0), cajun.WithWaitSkipping(n%2 == 0),
 		cajun.WithState(stores.Connect().State(memstate.New())),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(f, &slog.HandlerOptions{Level: slog.LevelWarn}))))
-	f.cluster.Client()
+	f.Client()
 	stores.SetPace(faults.Pick(r, 0, time.Millisecond, 5*time.Millisecond), 0)
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
@@ -254,24 +251,24 @@ func playForest(t *testing.T, n uint64) {
 }
 
 func (f *forest) check() {
-	ctx, cancel := context.WithTimeout(f.t.Context(), 10*time.Minute)
+	ctx, cancel := context.WithTimeout(f.TB.Context(), 10*time.Minute)
 	defer cancel()
 	expect := func(promise string, holds bool, format string, arguments ...any) {
-		if !holds && !f.t.Failed() {
-			f.t.Errorf("BROKEN: %s\n%s", promise, fmt.Sprintf(format, arguments...))
+		if !holds && !f.Failed() {
+			f.Errorf("BROKEN: %s\n%s", promise, fmt.Sprintf(format, arguments...))
 		}
 	}
-	left := f.ledger.AwaitEnds(ctx, f.cluster.Client(), groves.Name)
+	left := f.ledger.AwaitEnds(ctx, f.Client(), groves.Name)
 	expect(randomprocess.NothingStuck, left == "", "%s", left)
-	for letter, err := range f.cluster.Client().DeadLetters(f.t.Context(), groves.Name) {
+	for letter, err := range f.Client().DeadLetters(f.TB.Context(), groves.Name) {
 		expect(randomprocess.NothingStuck, false, "%+v, %v", letter, err)
 	}
 	never := func(string) bool { return false }
 	f.ledger.Check(randomprocess.Judge{Expect: expect, IsDeleted: never})
-	if f.t.Failed() {
+	if f.Failed() {
 		programs := f.ledger.String()
 		f.mu.Lock()
 		defer f.mu.Unlock()
-		f.t.Log(programs, f.timeline.String())
+		f.Log(programs, f.timeline.String())
 	}
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -139,8 +140,8 @@ func TestManySleepsBeforeStep(t *testing.T) {
 				return ctx.Err()
 			}), setEnd(p, 1))
 		}, mode)
-		until(t, "the second step", func() bool { return s.count("b") > 0 })
-		crash(c)
+		harness.Until(t, time.Minute, "the second step", func() bool { return s.count("b") > 0 })
+		c.Crash(0)
 		await(t, pid, "end")
 	})
 }
@@ -218,7 +219,7 @@ func TestAllowIsRefused(t *testing.T) {
 		}
 		c.Advance(day)
 		code.Store("a fee b ~w z")
-		crash(c)
+		c.Crash(0)
 		if _, err := signal.Call(t.Context(), pid, wrapperspb.Bool(true)); err != nil {
 			t.Fatal(err)
 		}

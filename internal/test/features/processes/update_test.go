@@ -12,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -20,7 +21,7 @@ import (
 
 // TestPause starts the nodes of a cluster again with WithPause. Its processes wait until an operator ends the pause.
 func TestPause(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		meta := memmeta.New()
 		records := memstate.New()
 		defer meta.Close()
@@ -65,7 +66,7 @@ func TestPause(t *testing.T) {
 // TestKeysAfterRestore loses the metadata store while a step fails. The step keeps its key. The next process gets another one,
 // although its actor, its method and its step have the same names.
 func TestKeysAfterRestore(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		keys := make(chan string, 1000)
 		works := make(chan bool)
 		records := memstate.New()
@@ -109,6 +110,6 @@ func TestKeysAfterRestore(t *testing.T) {
 		}
 		close(works)
 		begin(t, cajun.NewPid(node, orders, "17"), 1)
-		until(t, "another key", func() bool { return <-keys != first })
+		harness.Until(t, time.Minute, "another key", func() bool { return <-keys != first })
 	})
 }

@@ -16,6 +16,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -31,7 +32,7 @@ func waitsForApproval(p *process, _ *wrapperspb.Int64Value) error {
 // while it runs, and also after its actor has left memory.
 func TestWaitSeesTransactions(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		for _, rests := range []bool{false, true} {
 			c, pid := start(t, waitsForApproval)
 			if rests {
@@ -59,7 +60,7 @@ func TestWaitSeesTransactions(t *testing.T) {
 // must continue, although nobody calls the actor.
 func TestWakeUpSurvivesKill(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics)
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		for range thorough.Rounds(3, 30) {
 			c, pid := start(t, waitsForApproval)
 			sleeps(t, c, pid)
@@ -85,7 +86,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 	kind := &cajun.Kind{Name: "shop.v1.Order", Delivery: orders.Delivery, IdleTimeout: 500 * time.Millisecond}
 	begin := cajun.NewOneWay[*wrapperspb.Int64Value](kind, "Fulfil", cajun.MethodOptions{})
 	var runs, ended atomic.Int64
-	c := neutral.Start(t, 2, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(begin,
+	c := harness.Start(t, 2, cajun.HostWithState(kind, newOrder, cajun.HandleProcess(begin,
 		func(p *process, _ *wrapperspb.Int64Value) error {
 			runs.Add(1)
 			_, answered := cajun.Wait(p, "approval", 30*day, approved)
@@ -108,9 +109,9 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 		})
 	}
 	all.Wait()
-	until(t, "all processes wait", func() bool { return runs.Load() >= int64(n) })
+	harness.Until(t, time.Minute, "all processes wait", func() bool { return runs.Load() >= int64(n) })
 	t.Log("started", n, "processes in", time.Since(began), "goroutines:", runtime.NumGoroutine()-before)
-	until(t, "no goroutines", func() bool { // except for idle workers of the node
+	harness.Until(t, time.Minute, "no goroutines", func() bool { // except for idle workers of the node
 		var stacks strings.Builder
 		if err := pprof.Lookup("goroutine").WriteTo(&stacks, 1); err != nil {
 			t.Fatal(err)
@@ -118,7 +119,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 		return !strings.Contains(stacks.String(), "runtime/task/process.(*") && !strings.Contains(stacks.String(), "runtime/task/script.(*")
 	})
 	t.Log("no goroutines after", time.Since(began))
-	until(t, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })
+	harness.Until(t, time.Minute, "no actors", func() bool { return gauge(t, c.Node(0), "cajun_actors{")+gauge(t, c.Node(1), "cajun_actors{") == 0 })
 	c.Kill(0) // without a restart, because the moves after it would end runs
 	began = time.Now()
 	clock := engine.PartsOf(extend.Engine(c.Node(1))).Actors().Clock
@@ -126,7 +127,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 		t.Fatal(err)
 	}
 	for last := int64(0); ended.Load() < int64(n); last = ended.Load() { // the time depends on their number
-		until(t, "more processes end", func() bool { return ended.Load() > last })
+		harness.Until(t, time.Minute, "more processes end", func() bool { return ended.Load() > last })
 	}
 	t.Log("all ended in", time.Since(began), "runs:", runs.Load())
 	if runs.Load() > int64(2*n+n/10) {
@@ -137,7 +138,7 @@ func TestWaitingProcessesNeedNoMemory(t *testing.T) {
 // TestWaitBesideSteps has a branch that waits for days, while another one makes steps with failures and pauses between
 // them. Neither may hold the other up.
 func TestWaitBesideSteps(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			var yes bool
@@ -168,7 +169,7 @@ func TestWaitBesideSteps(t *testing.T) {
 
 // TestSleep sleeps between steps, and for long.
 func TestSleep(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c, pid := start(t, func(p *process, _ *wrapperspb.Int64Value) error {
 			for i := range 5 {
 				p.Sleep(fmt.Sprint("pause ", i), time.Millisecond)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -69,12 +70,12 @@ func TestAnswerBeforeDeadline(t *testing.T) {
 				return setEnd(p, 1)
 			}, mode)
 			answer(t, pid, true)
-			until(t, "the step", func() bool { return s.count("ship") > 0 })
+			harness.Until(t, time.Minute, "the step", func() bool { return s.count("ship") > 0 })
 			c.Kill(0)
 			c.Advance(2 * time.Hour)
 			c.Restart(0)
 			for i := range 5 {
-				until(t, "the sleep", func() bool { return strings.HasSuffix(shown(t, c, pid), fmt.Sprint("delivery ", i, "…")) })
+				harness.Until(t, time.Minute, "the sleep", func() bool { return strings.HasSuffix(shown(t, c, pid), fmt.Sprint("delivery ", i, "…")) })
 				c.Advance(day)
 			}
 			await(t, pid, "end")

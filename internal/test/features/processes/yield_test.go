@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestReplayIsNoRest has a wait that looks again while another branch goes through its stored steps. If that counted as a rest, each run
@@ -28,7 +28,7 @@ func TestReplayIsNoRest(t *testing.T) {
 			})
 			return n, err
 		})
-		c := neutral.Start(t, 1, mode, cajun.HostWithState(groves, newOrder, cajun.HandleProcessWithReply(groveTwig, code.run),
+		c := harness.Start(t, 1, mode, cajun.HostWithState(groves, newOrder, cajun.HandleProcessWithReply(groveTwig, code.run),
 			cajun.Handle(groveSignal, (*order).Signal)))
 		pid := grove(c.Client(), "a")
 		result := later(t.Context(), pid.Twig, 1)
@@ -47,7 +47,7 @@ func TestReplayIsNoRest(t *testing.T) {
 
 // TestRateHoldsBesideWaitingBranch polls in one branch, while the other one waits.
 func TestRateHoldsBesideWaitingBranch(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
 			return cajun.All(p, "all", 0, func(p *process) error {
@@ -66,7 +66,7 @@ func TestRateHoldsBesideWaitingBranch(t *testing.T) {
 
 // TestCrashesCountBesideRatedRetry has a step that kills its node, while the rate lets the retry of another one wait.
 func TestCrashesCountBesideRatedRetry(t *testing.T) {
-	fakeTime(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newServices()
 		kills := make(chan struct{})
 		c := startWith(t, cajun.MethodOptions{Queue: &cajun.QueueOptions{Rate: 1, Per: time.Minute}}, func(p *process) error {
@@ -84,7 +84,7 @@ func TestCrashesCountBesideRatedRetry(t *testing.T) {
 		for range 10 {
 			select {
 			case <-kills:
-				crash(c)
+				c.Crash(0)
 			case <-time.After(30 * time.Minute):
 				letter(t, c)
 				return
