@@ -13,9 +13,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -36,7 +36,7 @@ func TestCallsDuringFailedActivations(t *testing.T) {
 	} {
 		for way, send := range storedBy {
 			t.Run(name+"/"+way, func(t *testing.T) {
-				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+				fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 					var ill atomic.Bool
 					var target probev1cajun.CounterPid
 					w.hook = func(ctx context.Context, self *cajun.Self) error {
@@ -59,13 +59,13 @@ func TestCallsDuringFailedActivations(t *testing.T) {
 						if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) {
 							t.Errorf("the call returned a context error although its context has not ended: %v", err)
 						}
-						during(time.Minute)
+						time.Sleep(time.Minute)
 					}
 					if n := len(w.hooksOf(key(target))); n > 200 {
 						t.Errorf("the actor was activated %d times, want at most 200", n)
 					}
 					ill.Store(false)
-					during(3 * time.Minute) // longer than a hanging hook and the longest pause
+					time.Sleep(3 * time.Minute) // longer than a hanging hook and the longest pause
 					w.hasSum(t, target, 1)
 				})
 			})
@@ -75,8 +75,7 @@ func TestCallsDuringFailedActivations(t *testing.T) {
 
 // TestErrorNamesEarlierAttempt lets the store fail the first attempts of a call, and OnActivate the last one.
 func TestErrorNamesEarlierAttempt(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var refusals atomic.Int64
 		store := statetest.Wrap(memstate.New(), statetest.Hooks{
 			Load: func(ctx context.Context, actor state.Actor, fence state.Fence, next statetest.LoadFunc) (state.Snapshot, error) {
@@ -86,7 +85,7 @@ func TestErrorNamesEarlierAttempt(t *testing.T) {
 				return next(ctx, actor, fence)
 			},
 		})
-		w := newWorld(t, 1, cajun.WithState(store))
+		w := startProbes(t, 1, cajun.WithState(store))
 		target := w.counterOn(0, 0, "target")
 		w.Advance(2 * time.Minute) // the actor is no longer in memory
 		w.hook = func(context.Context, *cajun.Self) error { return errRehearsed }
@@ -128,7 +127,7 @@ func (s *swollen) add(context.Context, *wrapperspb.Int64Value) (*wrapperspb.Int6
 func TestActivationLeavesTooMuch(t *testing.T) {
 	kind := &cajun.Kind{Name: "test.v1.Swollen"}
 	add := cajun.NewMethod[*wrapperspb.Int64Value, *wrapperspb.Int64Value](kind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		for _, what := range []string{"state", "messages"} {
 			_, err := add.Call(testContext(t), cajun.NewPid(w.Node(0), kind, what), wrapperspb.Int64(1))
 			wantOutcome(t, err, guarantee.NotExecuted, "could not be activated")

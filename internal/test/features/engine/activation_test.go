@@ -11,27 +11,24 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestPassivation checks that an actor leaves memory after its idle timeout, and not while it is called or runs a
 // long turn.
 func TestPassivation(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := t.Context()
 		pid := w.counterOn(0, owner, "a")
 		hook := func() string { return w.hooksOf(key(pid)) }
-		time.Sleep(5 * time.Second)
-		synctest.Wait()
+		harness.Pass(5 * time.Second)
 		w.forgetHooks()
 		if _, err := pid.Get(ctx, &probev1.GetRequest{}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(5 * time.Second)
-		synctest.Wait()
+		harness.Pass(5 * time.Second)
 		if hook() != "+-" {
 			t.Fatalf("hooks of an idle actor: %s, want +-", w.noted())
 		}
@@ -46,8 +43,7 @@ func TestPassivation(t *testing.T) {
 		if hook() != "+" {
 			t.Fatalf("hooks of an actor in use: %s, want +", w.noted())
 		}
-		time.Sleep(1500 * time.Millisecond)
-		synctest.Wait()
+		harness.Pass(1500 * time.Millisecond)
 		if hook() != "+-" {
 			t.Fatalf("hooks of an actor that is idle again: %s, want +-", w.noted())
 		}
@@ -65,9 +61,8 @@ func TestPassivation(t *testing.T) {
 // TestCallsAtIdleTimeout calls actors exactly when their idle timeout ends. An actor whose call arrives first must
 // not leave memory right after the turn.
 func TestCallsAtIdleTimeout(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		var mu sync.Mutex
 		last := map[string]time.Time{} // when an actor's last turn was
 		w.on("turn", func(_ context.Context, self *cajun.Self) error {
@@ -110,12 +105,11 @@ func TestCallsAtIdleTimeout(t *testing.T) {
 // TestSelfPassivate calls Self.Passivate while other calls wait in the mailbox, and calls the actor while OnPassivate
 // runs. The waiting calls run before OnPassivate, the later one after the next activation.
 func TestSelfPassivate(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newStage()
 		leaving := make(chan struct{}, 1)
 		leave := make(chan struct{})
-		c := neutral.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
+		c := harness.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
 			s.note("+")
 			return &fragile{
 				echo:       &echo{stage: s, self: self},
@@ -175,7 +169,7 @@ func TestSelfPassivate(t *testing.T) {
 // TestPassivationUnderLoad calls an actor that asks for passivation in each turn. No call may get lost or run twice.
 func TestPassivationUnderLoad(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	w.on("leave", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
 	const callers, each = 4, 100
 	errs := make(chan error, callers)
@@ -201,9 +195,8 @@ func TestPassivationUnderLoad(t *testing.T) {
 
 // TestOnPassivateWhenDraining checks that OnPassivate runs before the next owner activates the actor.
 func TestOnPassivateWhenDraining(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		pid := w.counterOn(0, 1, "a")
 		g := w.hold("hold")
 		running := async(func() (*probev1.AddReply, error) {
@@ -240,9 +233,8 @@ func TestOnPassivateWhenDraining(t *testing.T) {
 
 // TestSuspendedNodeIsSilent checks that a node whose lease may have expired starts no turns and sends no replies.
 func TestSuspendedNodeIsSilent(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 3)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 3)
 		pid := w.counterOn(1, 1, "a") // the caller and the actor are on the node that is paused
 		other := w.counterOn(1, 1, "b")
 		g := w.hold("hold")
@@ -251,8 +243,7 @@ func TestSuspendedNodeIsSilent(t *testing.T) {
 		})
 		<-g.entered
 		w.Pause(1)
-		time.Sleep(5 * time.Second)
-		synctest.Wait()
+		harness.Pass(5 * time.Second)
 		if w.Node(1).Ready() == nil {
 			t.Fatal("the node is ready although its lease has expired")
 		}

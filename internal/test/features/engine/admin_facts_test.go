@@ -16,7 +16,7 @@ import (
 
 // TestAdminTellsWhatItFound deletes actors with and without stored data.
 func TestAdminTellsWhatItFound(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		changed := w.counterOn(0, owner, "changed")
@@ -54,7 +54,7 @@ func TestAdminTellsWhatItFound(t *testing.T) {
 // TestAdminNamesFailingMessages checks that a message and a timer are listed from the first failed run until a
 // successful one. They stay in the list when their actors move.
 func TestAdminNamesFailingMessages(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		accepted := w.counterOn(0, 1+owner, "accepted")
@@ -95,7 +95,7 @@ func TestAdminNamesFailingMessages(t *testing.T) {
 		if err := cajun.Schedule(ctx, timer.NoteSlow, refused, cajun.Timer{Name: "t"}); err != nil {
 			t.Fatal(err)
 		}
-		during(5 * time.Millisecond)
+		time.Sleep(5 * time.Millisecond)
 		for _, pid := range []probev1cajun.CounterPid{accepted, receiver, timer} {
 			m := failing()[key(pid)]
 			if m.GetMethod() != "NoteSlow" || m.GetCount() != 1 || int64(m.GetAttempts()) != runs[key(pid)].Load() ||

@@ -19,7 +19,7 @@ import (
 
 // TestAdminShowsTheCluster checks that each node answers for all nodes, and names the nodes that do not answer.
 func TestAdminShowsTheCluster(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		var pids []probev1cajun.CounterPid
@@ -69,7 +69,7 @@ func TestAdminShowsTheCluster(t *testing.T) {
 // TestAdminListsActors checks the pages of the list, and that busy actors come first with their methods.
 func TestAdminListsActors(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics) // the times of calls are recorded with the metrics
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		for i := range 50 {
@@ -114,7 +114,7 @@ func TestAdminListsActors(t *testing.T) {
 			list := busy.GetActors()
 			return len(list) == 1 && list[0].GetKey() == key(stuck) && list[0].GetRunning() == "Add" && list[0].GetQueued() == 2
 		})
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		busy, err := admin.ListActors(ctx, &adminv1.ListActorsRequest{Busy: true})
 		if err != nil || len(busy.GetActors()) != 1 {
 			t.Fatalf("ListActors returned %v, error %v", busy, err)
@@ -133,7 +133,7 @@ func TestAdminListsActors(t *testing.T) {
 // TestAdminListsStoredActors checks that the pages contain the actors in memory and those that are only stored, each
 // one once and in order.
 func TestAdminListsStoredActors(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(owner)).Admin()
 		touch := func(i int, amount int64) {
@@ -144,7 +144,7 @@ func TestAdminListsStoredActors(t *testing.T) {
 		for i := range 30 {
 			touch(i, 1)
 		}
-		during(time.Minute) // idle actors leave the memory
+		time.Sleep(time.Minute) // idle actors leave the memory
 		for i := 20; i < 40; i++ {
 			touch(i, 1)
 		}
@@ -190,7 +190,7 @@ func TestAdminListsStoredActors(t *testing.T) {
 
 // TestAdminShowsAnActor checks everything that the API knows of an actor, in memory and without memory.
 func TestAdminShowsAnActor(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		pid := w.counterOn(0, owner, "shown")
@@ -238,7 +238,7 @@ func TestAdminShowsAnActor(t *testing.T) {
 // TestAdminRemembersCalls checks the latest calls of an actor, its error, and the statistics of its method.
 func TestAdminRemembersCalls(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics) // the times of calls are recorded with the metrics
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		pid := w.counterOn(0, owner, "called")
@@ -286,7 +286,7 @@ func TestAdminRemembersCalls(t *testing.T) {
 
 // TestAdminChangesDeadLetters checks the selections for resend and discard.
 func TestAdminChangesDeadLetters(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		pids := []probev1cajun.CounterPid{w.counterOn(0, owner, "a"), w.counterOn(0, 2, "b")}
@@ -347,7 +347,7 @@ func TestAdminChangesDeadLetters(t *testing.T) {
 
 // TestAdminDrainsANode checks that a node leaves the cluster, and that its actors live on.
 func TestAdminDrainsANode(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		admin := extend.Engine(w.Node(0)).Admin()
 		node := w.Node(1 + owner)

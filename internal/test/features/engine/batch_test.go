@@ -11,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -62,14 +62,13 @@ func (s *ledgerStore) commits() int {
 }
 
 // inBatches runs a test twice: with an actor on the caller's node, and with an actor on another node.
-func inBatches(t *testing.T, f func(t *testing.T, w *world, store *ledgerStore, pid probev1cajun.CounterPid)) {
+func inBatches(t *testing.T, f func(t *testing.T, w *probes, store *ledgerStore, pid probev1cajun.CounterPid)) {
 	t.Parallel()
 	for owner, name := range []string{"local", "remote"} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := new(ledgerStore)
-				w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+				w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 				f(t, w, store, w.counterOn(0, owner, "a"))
 			})
 		})
@@ -80,7 +79,7 @@ type addCall = func() (*probev1.AddReply, error)
 
 // queued makes calls while an earlier turn of the actor waits, so that their turns can share a commit. The answer of
 // the earlier turn is the first result.
-func queued(t *testing.T, w *world, store *ledgerStore, pid probev1cajun.CounterPid, refuse bool, calls ...addCall) (answers []<-chan answer[*probev1.AddReply]) {
+func queued(t *testing.T, w *probes, store *ledgerStore, pid probev1cajun.CounterPid, refuse bool, calls ...addCall) (answers []<-chan answer[*probev1.AddReply]) {
 	t.Helper()
 	door := w.hold("door")
 	for _, call := range append([]addCall{func() (*probev1.AddReply, error) {
@@ -97,7 +96,7 @@ func queued(t *testing.T, w *world, store *ledgerStore, pid probev1cajun.Counter
 // TestQueuedTurnsShareACommit checks that queued turns share a commit, and that each call gets its own reply. A
 // repeated call gets the stored reply, also after the actor was loaded again.
 func TestQueuedTurnsShareACommit(t *testing.T) {
-	inBatches(t, func(t *testing.T, w *world, store *ledgerStore, pid probev1cajun.CounterPid) {
+	inBatches(t, func(t *testing.T, w *probes, store *ledgerStore, pid probev1cajun.CounterPid) {
 		w.on("fail", func(context.Context, *cajun.Self) error { return errRehearsed })
 		label := map[string]int64{"l": 1}
 		keyed := func() (*probev1.AddReply, error) {
@@ -133,11 +132,10 @@ func TestQueuedTurnsShareACommit(t *testing.T) {
 // TestCallersShareCommitsAgain checks that callers that call again after each reply keep sharing commits. Their calls
 // must not split into one commit for the first caller and one for the others.
 func TestCallersShareCommitsAgain(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const callers, rounds = 4, 40
 		store := new(ledgerStore)
-		pid := newWorld(t, 1, cajun.WithState(store.wrap(slowStore(memstate.New(), time.Millisecond)))).counterOn(0, 0, "a")
+		pid := startProbes(t, 1, cajun.WithState(store.wrap(slowStore(memstate.New(), time.Millisecond)))).counterOn(0, 0, "a")
 		store.watch(key(pid), false)
 		var all sync.WaitGroup
 		for range callers {
@@ -158,7 +156,7 @@ func TestCallersShareCommitsAgain(t *testing.T) {
 
 // TestRefusedCommitFailsAllItsTurns checks that a refused commit fails all turns that share it, reads included.
 func TestRefusedCommitFailsAllItsTurns(t *testing.T) {
-	inBatches(t, func(t *testing.T, w *world, store *ledgerStore, pid probev1cajun.CounterPid) {
+	inBatches(t, func(t *testing.T, w *probes, store *ledgerStore, pid probev1cajun.CounterPid) {
 		answers := queued(t, w, store, pid, true,
 			func() (*probev1.AddReply, error) { return pid.Add(testContext(t), &probev1.AddRequest{Amount: 1}) },
 			func() (*probev1.AddReply, error) { return pid.Get(testContext(t), &probev1.GetRequest{}) })
@@ -178,7 +176,7 @@ func TestRefusedCommitFailsAllItsTurns(t *testing.T) {
 func TestCallsOfHandlersWaitForEarlierTurns(t *testing.T) {
 	for _, refuse := range []bool{false, true} {
 		t.Run(fmt.Sprint("refused ", refuse), func(t *testing.T) {
-			inBatches(t, func(t *testing.T, w *world, store *ledgerStore, pid probev1cajun.CounterPid) {
+			inBatches(t, func(t *testing.T, w *probes, store *ledgerStore, pid probev1cajun.CounterPid) {
 				stored := -1
 				w.on("listen", func(context.Context, *cajun.Self) error { stored = store.commits(); return nil })
 				w.on("tell", func(ctx context.Context, self *cajun.Self) error {
@@ -210,7 +208,7 @@ func TestCallsOfHandlersWaitForEarlierTurns(t *testing.T) {
 // TestRepliesDoNotWaitForLaterTurns checks that a reply waits neither for a slow turn behind it nor for a turn that
 // panics.
 func TestRepliesDoNotWaitForLaterTurns(t *testing.T) {
-	inBatches(t, func(t *testing.T, w *world, store *ledgerStore, pid probev1cajun.CounterPid) {
+	inBatches(t, func(t *testing.T, w *probes, store *ledgerStore, pid probev1cajun.CounterPid) {
 		slow := w.hold("slow")
 		w.on("panic", func(context.Context, *cajun.Self) error { panic("ouch") })
 		script := func(name string) addCall {

@@ -14,9 +14,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -24,16 +24,16 @@ import (
 
 // payers are actors on nodes 1 and 2 that pay a shop on node 0.
 type payers struct {
-	*world
+	*probes
 	shop probev1cajun.CounterPid
 	all  []probev1cajun.CounterPid
 }
 
 // newPayers starts a cluster whose state store needs 10 ms for a commit.
 func newPayers(t *testing.T, opts ...cajun.Option) *payers {
-	w := newWorld(t, 3, append(opts, cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond)))...)
+	w := startProbes(t, 3, append(opts, cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond)))...)
 	w.Faults(link.Faults{Delay: 100 * time.Microsecond})
-	p := &payers{world: w, shop: w.counterOn(0, 0, "shop")}
+	p := &payers{probes: w, shop: w.counterOn(0, 0, "shop")}
 	for _, name := range []string{"a", "b", "c", "d", "e", "f"} { // the mailboxes of counters are small
 		p.all = append(p.all, w.counterOn(1+len(p.all)%2, 1+len(p.all)%2, name))
 	}
@@ -71,8 +71,7 @@ func (p *payers) each(t *testing.T, n int, f func(probev1cajun.CounterPid) error
 // TestNodeOfBusyActorIsStorer checks that an actor which callers on other nodes change is not locked until each commit is
 // stored.
 func TestNodeOfBusyActorIsStorer(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		p := newPayers(t)
 		const n = 20
 		took := p.pay(t, n)
@@ -119,8 +118,7 @@ func TestBusyActorOfAnyTransaction(t *testing.T) {
 		"it deletes itself":          {inHandler("pay and delete"), 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				p := newPayers(t)
 				logs := make(map[string]string)
 				for _, payer := range p.all {
@@ -155,9 +153,8 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 	t.Parallel()
 	for _, way := range []string{"error", "call"} {
 		t.Run(way, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 1, cajun.WithState(slowStore(memstate.New(), time.Second)))
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 1, cajun.WithState(slowStore(memstate.New(), time.Second)))
 				ctx := testContext(t)
 				shop := w.counterOn(0, 0, "shop")
 				told := make(chan struct{}, 10)
@@ -176,7 +173,7 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 						return err
 					})
 				})
-				during(900 * time.Millisecond)
+				time.Sleep(900 * time.Millisecond)
 				if len(change)+len(done)+len(told) > 0 {
 					t.Error("somebody has learned about the change before it was stored")
 				}
@@ -192,8 +189,7 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 // TestRootOfBusyActorIsStoredFirst checks payers that also handle calls of others. Such a turn may still wait for its commit
 // when the payer hands the next one to a storer.
 func TestRootOfBusyActorIsStoredFirst(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		p := newPayers(t)
 		const n, others = 20, 2
 		var all sync.WaitGroup
@@ -265,7 +261,7 @@ func TestBusyActorInAStorm(t *testing.T) {
 		own := rand.New(rand.NewPCG(rnd.Uint64(), 0))
 		clients.Go(func() { h.clients(s, own, drawBusy, 20*time.Millisecond, 10*time.Second) })
 		for range 8 {
-			during(time.Duration(rnd.Int64N(int64(300 * time.Millisecond))))
+			time.Sleep(time.Duration(rnd.Int64N(int64(300 * time.Millisecond))))
 			s.disturb(rnd)
 		}
 		clients.Wait()

@@ -9,24 +9,23 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // TestReadOfRefusedChange makes a handler read a change whose commit fails before the handler returns. Its transaction must
 // not answer with this change.
 func TestReadOfRefusedChange(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const commit = 100 * time.Millisecond
 		store := new(fullStore)
-		w := newWorld(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
+		w := startProbes(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		reader := w.counterOn(0, 0, "reader")
 		var seen []int64
-		w.on("hold", func(context.Context, *cajun.Self) error { during(2 * commit); return nil })
+		w.on("hold", func(context.Context, *cajun.Self) error { time.Sleep(2 * commit); return nil })
 		w.on("look", func(ctx context.Context, self *cajun.Self) error {
 			r, err := counterFrom(self, key(shop)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{Script: "hold"})
 			seen = append(seen, r.GetSum())
@@ -50,10 +49,9 @@ func TestReadOfRefusedChange(t *testing.T) {
 // TestMessageOfRefusedTransaction makes a called actor send a message in a transaction that the store refuses. The message must
 // not leave.
 func TestMessageOfRefusedTransaction(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(fullStore)
-		w := newWorld(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), 100*time.Millisecond)))
+		w := startProbes(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), 100*time.Millisecond)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		payer := w.counterOn(0, 0, "payer")
@@ -67,7 +65,7 @@ func TestMessageOfRefusedTransaction(t *testing.T) {
 			t.Error("the payment was stored, although the store is full")
 		}
 		store.full.Store(false)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		if n := w.runsOf(key(witness)); n != 0 {
 			t.Errorf("the message was handled %d times, and its transaction was not stored", n)
 		}
@@ -77,9 +75,8 @@ func TestMessageOfRefusedTransaction(t *testing.T) {
 // TestMessageOfRepeatedTurn makes a turn run again, because another actor has changed what it has read. The receiver of its
 // message has only room for a limited number of replies, and must not wait for a message that was never stored.
 func TestMessageOfRepeatedTurn(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithState(memstate.New()))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, cajun.WithState(memstate.New()))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		sender := w.counterOn(0, 0, "sender")
@@ -109,7 +106,7 @@ func TestMessageOfRepeatedTurn(t *testing.T) {
 		if runs != 2 {
 			t.Errorf("the turn ran %d times, want 2", runs)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, receiver, int64(len(scripts)))
 	})
 }
@@ -117,11 +114,10 @@ func TestMessageOfRepeatedTurn(t *testing.T) {
 // TestMessageOfForgottenActor refuses a turn of an actor while another transaction has locked it. The actor leaves memory
 // with the changes of this transaction. Later messages must not wait for the message that belongs to them.
 func TestMessageOfForgottenActor(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const commit = 100 * time.Millisecond
 		store := new(fullStore)
-		w := newWorld(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
+		w := startProbes(t, 1, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		payer := w.counterOn(0, 0, "payer")
@@ -131,7 +127,7 @@ func TestMessageOfForgottenActor(t *testing.T) {
 		})
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, key(shop)).Add(ctx, &probev1.AddRequest{Amount: 1, Script: "sell"})
-			during(2 * commit)
+			time.Sleep(2 * commit)
 			store.full.Store(false)
 			return err
 		})
@@ -149,7 +145,7 @@ func TestMessageOfForgottenActor(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, witness, guarantee.MaxOutstanding)
 	})
 }

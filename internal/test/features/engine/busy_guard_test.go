@@ -11,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -43,9 +43,8 @@ func TestUnstoredStateStaysOnNode(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
 				ctx := testContext(t)
 				root := w.counterOn(0, 0, "root")
 				shop := w.counterOn(0, 1, "shop")
@@ -61,14 +60,14 @@ func TestUnstoredStateStaysOnNode(t *testing.T) {
 				told := make(chan struct{}, 10)
 				w.on("listen", func(context.Context, *cajun.Self) error { told <- struct{}{}; return nil })
 				change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 7}) })
-				during(100 * time.Millisecond) // the change is on its way to the store
+				time.Sleep(100 * time.Millisecond) // the change is on its way to the store
 				answered := async(func() (*probev1.AddReply, error) {
 					if name == "root reads" { // a turn without changes
 						return root.Get(ctx, &probev1.GetRequest{Script: "call"})
 					}
 					return root.Add(ctx, &probev1.AddRequest{Script: "call"})
 				})
-				during(500 * time.Millisecond)
+				time.Sleep(500 * time.Millisecond)
 				if len(change) > 0 {
 					t.Fatal("the change was stored too early for this test")
 				}
@@ -94,11 +93,10 @@ func TestRefusedChangeOfBothWays(t *testing.T) {
 	t.Parallel()
 	for _, first := range []string{"read", "undone write"} {
 		t.Run(first, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				const commit = 100 * time.Millisecond
 				store := new(fullStore)
-				w := newWorld(t, 2, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
+				w := startProbes(t, 2, cajun.WithState(slowStore(store.wrap(memstate.New()), commit)))
 				ctx := testContext(t)
 				shop := w.counterOn(0, 0, "shop")
 				root := w.counterOn(0, 0, "root")
@@ -125,7 +123,7 @@ func TestRefusedChangeOfBothWays(t *testing.T) {
 					} else if _, err := counterFrom(self, "agent").AddOnce(ctx, &probev1.AddRequest{Script: "undone"}); err == nil {
 						t.Error("the agent has returned no error")
 					}
-					during(3 * commit)
+					time.Sleep(3 * commit)
 					_, err := counterFrom(self, key(far)).AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "through"})
 					return err
 				})
@@ -175,24 +173,23 @@ func (s *lateStore) wrap(inner state.Store) state.Store {
 }
 
 func (s *lateStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
-	during(time.Duration(s.pause.Load()))
+	time.Sleep(time.Duration(s.pause.Load()))
 	return next(ctx, commits)
 }
 
 // TestLateStorer checks a transaction that another node stores after the root's node has stopped waiting. It must have its effect
 // once.
 func TestLateStorer(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(lateStore)
-		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		ctx := testContext(t)
 		root := w.counterOn(0, 0, "root")
 		shop := w.counterOn(0, 1, "shop")
 		w.chain("pay", step{shop, &probev1.AddRequest{Amount: 1}})
 		store.pause.Store(int64(3 * time.Second))
 		change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 10}) })
-		during(100 * time.Millisecond) // the transaction waits for this commit, and then for its own
+		time.Sleep(100 * time.Millisecond) // the transaction waits for this commit, and then for its own
 		if _, err := root.Add(ctx, &probev1.AddRequest{Amount: 1, Script: "pay"}); err != nil {
 			t.Error(err)
 		}
@@ -230,10 +227,9 @@ func (s *deafStore) commit(ctx context.Context, commits []state.Commit, next sta
 // TestUnknownCommitOfRoot makes the root's node lose the root's shard before it knows whether a transaction is stored. The called
 // actor on another node must find that out, and show the stored state.
 func TestUnknownCommitOfRoot(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(deafStore)
-		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		ctx := testContext(t)
 		root := w.counterOn(0, 0, "root")
 		shop := w.counterOn(0, 1, "shop")
@@ -263,7 +259,7 @@ func (s *fickleStore) begin() { s.left.Store(2) }
 func (s *fickleStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	switch s.left.Add(-1) {
 	case 1:
-		during(time.Second)
+		time.Sleep(time.Second)
 	case 0:
 		return &state.ConflictError{Actor: state.Actor{Key: "another"}}
 	}
@@ -273,16 +269,15 @@ func (s *fickleStore) commit(ctx context.Context, commits []state.Commit, next s
 // TestRepeatOfAtomicallyBehindRefusal repeats the request to store a transaction of Atomically. The repeat waits for a later
 // commit of the actor, which is refused. The function must not run again, because its transaction is stored.
 func TestRepeatOfAtomicallyBehindRefusal(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(fickleStore)
-		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 1, "shop")
 		runs := 0
 		store.begin()
 		later := async(func() (*probev1.AddReply, error) {
-			during(100 * time.Millisecond)
+			time.Sleep(100 * time.Millisecond)
 			return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 10})
 		})
 		err := cajun.Atomically(ctx, w.Node(0), func(ctx context.Context) error {
@@ -300,10 +295,9 @@ func TestRepeatOfAtomicallyBehindRefusal(t *testing.T) {
 // TestBusyRootLetsOlderPass checks that an older transaction soon gets an actor that many turns of one root change. These turns
 // share a transaction, which must not go on with the next turn.
 func TestBusyRootLetsOlderPass(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const slow, turns = 500 * time.Millisecond, 4
-		w := newWorld(t, 2, cajun.WithState(memstate.New()))
+		w := startProbes(t, 2, cajun.WithState(memstate.New()))
 		w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
@@ -314,7 +308,7 @@ func TestBusyRootLetsOlderPass(t *testing.T) {
 			return err
 		}
 		w.on("book", func(ctx context.Context, self *cajun.Self) error {
-			during(10 * time.Millisecond)
+			time.Sleep(10 * time.Millisecond)
 			return book(ctx, self)
 		})
 		w.on("book slowly", func(ctx context.Context, self *cajun.Self) error {
@@ -332,7 +326,7 @@ func TestBusyRootLetsOlderPass(t *testing.T) {
 			if _, err := counterFrom(self, "first").AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
 			}
-			during(50 * time.Millisecond)
+			time.Sleep(50 * time.Millisecond)
 			began := time.Now()
 			err := book(ctx, self)
 			took = time.Since(began)
@@ -347,9 +341,9 @@ func TestBusyRootLetsOlderPass(t *testing.T) {
 			})
 		}
 		add(older, "book later")
-		during(10 * time.Millisecond)
+		time.Sleep(10 * time.Millisecond)
 		add(shop, "book")
-		during(time.Millisecond) // the next calls are in the mailbox when this turn ends
+		time.Sleep(time.Millisecond) // the next calls are in the mailbox when this turn ends
 		for range turns {
 			add(shop, "book slowly")
 		}

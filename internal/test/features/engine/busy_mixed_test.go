@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -29,9 +29,9 @@ func (s *slowAlone) wrap(inner state.Store) state.Store {
 
 func (s *slowAlone) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if key := s.key.Load(); key != nil && len(commits) == 1 && commits[0].Actor.Key == *key {
-		during(30 * time.Millisecond)
+		time.Sleep(30 * time.Millisecond)
 	}
-	during(20 * time.Millisecond)
+	time.Sleep(20 * time.Millisecond)
 	return next(ctx, commits)
 }
 
@@ -41,10 +41,9 @@ func TestBusyActorBesideUnstoredOne(t *testing.T) {
 	t.Parallel()
 	for _, order := range []string{"busy first", "unstored first"} {
 		t.Run(order, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := new(slowAlone)
-				w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+				w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 				w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 				ctx := testContext(t)
 				root := w.counterOn(0, 0, "root")
@@ -66,11 +65,11 @@ func TestBusyActorBesideUnstoredOne(t *testing.T) {
 				}
 				change(near, 100)
 				change(busy, 10)
-				during(2 * time.Millisecond) // both changes are on their way to the store
+				time.Sleep(2 * time.Millisecond) // both changes are on their way to the store
 				slow := key(near)
 				store.key.Store(&slow)
 				change(near, 1000)
-				during(2 * time.Millisecond) // this one waits for the first, and then arrives after the transaction
+				time.Sleep(2 * time.Millisecond) // this one waits for the first, and then arrives after the transaction
 				if _, err := root.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "pay"}); err != nil {
 					t.Error(err)
 				}

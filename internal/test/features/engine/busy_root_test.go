@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -18,10 +18,9 @@ import (
 // TestBusyRootOfRemoteActor checks that transactions which begin at one actor and always call the same actor of another node
 // share commits.
 func TestBusyRootOfRemoteActor(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const commit, callers, n = 10 * time.Millisecond, 4, 10
-		w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), commit)))
+		w := startProbes(t, 2, cajun.WithState(slowStore(memstate.New(), commit)))
 		w.Faults(link.Faults{Delay: 100 * time.Microsecond})
 		shop := w.counterOn(0, 0, "shop")
 		ledger := w.counterOn(0, 1, "ledger")
@@ -48,9 +47,8 @@ func TestBusyRootOfRemoteActor(t *testing.T) {
 // TestBusyRootOfBusyActor checks a busy root whose turns share a transaction, because they call an actor of another node. If
 // a later turn calls a busy actor, its node must not store only a part of that transaction.
 func TestBusyRootOfBusyActor(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
 		ctx := testContext(t)
 		root := w.counterOn(0, 0, "root")
 		ledger := w.counterOn(0, 1, "ledger")
@@ -74,7 +72,7 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 		// The later turns of both wait for these commits. That of the shop ends first, because the end of the root's commit
 		// interrupts a turn that still waits for the shop.
 		add(shop, "")
-		during(time.Second / 2)
+		time.Sleep(time.Second / 2)
 		add(root, "")
 		add(root, "book")
 		add(root, "pay")
@@ -91,9 +89,8 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 // TestTwoRootsInOneCommit lets a turn call an actor of another node, which another root has locked until their common commit
 // is stored. That commit must not wait for the turn.
 func TestTwoRootsInOneCommit(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2, cajun.WithState(slowStore(memstate.New(), time.Second)))
 		first := w.counterOn(0, 0, "first")
 		second := w.counterOn(0, 0, "second")
 		ledger := w.counterOn(0, 1, "ledger")
@@ -102,7 +99,7 @@ func TestTwoRootsInOneCommit(t *testing.T) {
 		w.chain("lock", step{locked, one})
 		w.chain("merge", step{ledger, one}, step{first, one})
 		w.on("merge later", func(ctx context.Context, self *cajun.Self) error {
-			during(time.Millisecond) // the next call arrives meanwhile
+			time.Sleep(time.Millisecond) // the next call arrives meanwhile
 			return w.play(ctx, self, "merge")
 		})
 		began := time.Now()

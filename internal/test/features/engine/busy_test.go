@@ -10,9 +10,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -37,9 +37,8 @@ func TestBusyParticipant(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 1, cajun.WithState(slowStore(memstate.New(), commit)))
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 1, cajun.WithState(slowStore(memstate.New(), commit)))
 				shop := w.counterOn(0, 0, "shop")
 				w.on("sell", does)
 				w.chain("pay", step{shop, &probev1.AddRequest{Amount: 1, Script: "sell"}})
@@ -74,9 +73,8 @@ func TestBusyParticipant(t *testing.T) {
 // TestUnstoredStateStaysInside checks who learns about a change while it is being stored: a handler in a transaction, but
 // neither the caller of this handler, nor an actor that it calls outside of the transaction.
 func TestUnstoredStateStaysInside(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithState(slowStore(memstate.New(), time.Second)))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, cajun.WithState(slowStore(memstate.New(), time.Second)))
 		ctx := testContext(t)
 		shop := w.counterOn(0, 0, "shop")
 		a := w.counterOn(0, 0, "a")
@@ -100,7 +98,7 @@ func TestUnstoredStateStaysInside(t *testing.T) {
 		synctest.Wait() // the change is on its way to the store
 		look := async(func() (*probev1.AddReply, error) { return a.Get(ctx, &probev1.GetRequest{Script: "look"}) })
 		tell := async(func() (*probev1.AddReply, error) { return b.Add(ctx, &probev1.AddRequest{Script: "look and tell"}) })
-		during(500 * time.Millisecond)
+		time.Sleep(500 * time.Millisecond)
 		if got := receive(t, "the view of the handler", seen); got != 7 {
 			t.Errorf("the handler has seen %d, want 7", got)
 		}
@@ -124,9 +122,8 @@ func TestActorOfBothWays(t *testing.T) {
 	t.Parallel()
 	for _, script := range []string{"read first", "change first", "change last"} {
 		t.Run(script, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), 50*time.Millisecond)))
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 2, cajun.WithState(slowStore(memstate.New(), 50*time.Millisecond)))
 				ctx := testContext(t)
 				shop := w.counterOn(0, 0, "shop")
 				root := w.counterOn(0, 0, "root")

@@ -9,9 +9,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -47,11 +47,10 @@ func TestManyCallsWaitForTransaction(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				const payers, others, limit = 30, 2 * guarantee.MaxOutstanding, 10 * time.Second
 				var prices sync.Map
-				w := newWorld(t, 2, cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond)),
+				w := startProbes(t, 2, cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond)),
 					probev1cajun.HostAuction(func(self *cajun.Self, st *probev1.AuctionState) (*bidder, error) {
 						prices.Store(self.Key(), st)
 						return &bidder{self, st}, nil

@@ -14,9 +14,9 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -26,7 +26,7 @@ import (
 var nightly = cajun.Timer{Name: "nightly", Cron: "30 2 * * *", Zone: "Europe/Berlin"}
 
 // ticks returns the due times of all calls of timers, each with the number of due times that the call stands for.
-func (w *world) ticks() (due []string, n int) {
+func (w *probes) ticks() (due []string, n int) {
 	for _, c := range w.calls() {
 		if c.Ticks > 0 {
 			due = append(due, c.Due.Format("01-02 15:04"))
@@ -38,14 +38,13 @@ func (w *world) ticks() (due []string, n int) {
 
 // TestNightlyTimer checks the due times of half a year, with the night to summer time. The shard moves in between.
 func TestNightlyTimer(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		if err := cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {
 			t.Fatal(err)
 		}
 		w.Advance(50 * 24 * time.Hour)
-		w.Kill(owner)
-		w.Restart(owner)
+		w.Crash(owner)
 		w.Advance(130 * 24 * time.Hour)
 		var want []string
 		for day := time.Date(2000, 1, 1, 1, 30, 0, 0, time.UTC); len(want) < 180; day = day.AddDate(0, 0, 1) {
@@ -68,7 +67,7 @@ func TestNightlyTimer(t *testing.T) {
 // TestCalendarAfterOutage checks that a program can set its timers at each start. The call that was missed meanwhile is made
 // once, and says for how many due times.
 func TestCalendarAfterOutage(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		at := time.Now().Add(time.Hour)
 		every := cajun.Timer{Name: "every", At: at, Every: 7 * time.Hour}
 		a := w.counterOn(0, owner, "a")
@@ -86,12 +85,12 @@ func TestCalendarAfterOutage(t *testing.T) {
 		start()
 		w.Kill(0)
 		w.Kill(1)
-		during(3 * 24 * time.Hour)
+		time.Sleep(3 * 24 * time.Hour)
 		before := len(w.calls())
 		w.Restart(0)
 		w.Restart(1)
 		start()
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		start()
 		calls := make(map[string]cajun.Call)
 		for _, c := range w.calls()[before:] {
@@ -119,7 +118,7 @@ func TestCalendarAfterOutage(t *testing.T) {
 
 // TestCalendarSetByItsCall checks a handler that sets the timer of its own call again, with the same and with other due times.
 func TestCalendarSetByItsCall(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 1-owner, "b")
 		request := &probev1.AddRequest{Amount: 1, Script: "again"}
@@ -171,10 +170,9 @@ func (s *withoutZones) commit(ctx context.Context, commits []state.Commit, next 
 // TestTimerWithoutItsZone moves a timer to a node that does not know its time zone. The node must neither call at wrong times
 // nor give the timer up, and operators must see the reason.
 func TestTimerWithoutItsZone(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(withoutZones)
-		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		a := w.counterOn(0, 1, "a")
 		if err := cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {
 			t.Fatal(err)
@@ -190,7 +188,7 @@ func TestTimerWithoutItsZone(t *testing.T) {
 		store.unknown.Store(false)
 		w.Restart(1)
 		w.Kill(0)
-		during(3 * time.Minute)
+		time.Sleep(3 * time.Minute)
 		w.sumOf(t, counterFrom(w.Node(1), key(a)), 1)
 		if due, n := w.ticks(); n != 2 {
 			t.Errorf("the call stands for %d due times: %q", n, due)
@@ -201,7 +199,7 @@ func TestTimerWithoutItsZone(t *testing.T) {
 // TestFailedTicks checks a timer whose handler fails for two days. Its calls become dead letters, and still stand for their due
 // times when they are sent again.
 func TestFailedTicks(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		var works atomic.Bool
 		w.on("fail", func(ctx context.Context, _ *cajun.Self) error {
@@ -239,7 +237,7 @@ func TestFailedTicks(t *testing.T) {
 
 // TestOverdueTimers checks timers whose first due time has passed.
 func TestOverdueTimers(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		for _, timer := range []cajun.Timer{{Name: "1", At: time.Now().Add(-time.Hour)}, {Name: "2", After: -time.Hour},
 			{Name: "3", At: time.Date(100, 1, 1, 0, 0, 0, 0, time.UTC)}, {Name: "4", At: time.Now().Add(time.Hour)}} {
@@ -247,7 +245,7 @@ func TestOverdueTimers(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, a, 3)
 		w.Advance(time.Hour)
 		w.sumOf(t, a, 4)
@@ -256,7 +254,7 @@ func TestOverdueTimers(t *testing.T) {
 
 // TestTimerFields checks that a timer with wrong fields is refused at once.
 func TestTimerFields(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	a := w.counterOn(0, 0, "a")
 	now := time.Now()
 	for _, c := range []struct {
@@ -282,7 +280,7 @@ func TestTimerFields(t *testing.T) {
 
 // TestChangedTimers pauses, resumes, skips and runs timers as an operator does.
 func TestChangedTimers(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		set := func(timer cajun.Timer) {
 			t.Helper()
@@ -329,10 +327,10 @@ func TestChangedTimers(t *testing.T) {
 			t.Fatal(err)
 		}
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_RUN)
-		during(time.Second)
+		time.Sleep(time.Second)
 		w.sumOf(t, a, 1)
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_RESUME)
-		during(time.Second)
+		time.Sleep(time.Second)
 		w.sumOf(t, a, 2) // once for the due times during the pause
 		if names := paused(); names != "" {
 			t.Errorf("after the pause, the paused timers are %q", names)
@@ -345,7 +343,7 @@ func TestChangedTimers(t *testing.T) {
 		w.Advance(3 * day)
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_SKIP) // the missed calls
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_RESUME)
-		during(time.Second)
+		time.Sleep(time.Second)
 		w.sumOf(t, a, 2)
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_SKIP) // the next call
 		w.Advance(day)
@@ -370,9 +368,8 @@ func TestChangedTimers(t *testing.T) {
 // TestRunTimerBeforeACall checks that the call of a timer that an operator runs has its due time, also if another call
 // makes the actor handle it before its commit.
 func TestRunTimerBeforeACall(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithState(new(slowAlone).wrap(memstate.New())))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, cajun.WithState(new(slowAlone).wrap(memstate.New())))
 		ctx := testContext(t)
 		a := w.counterOn(0, 0, "a")
 		if err := cajun.Schedule(ctx, a.NoteOnce, &probev1.AddRequest{Amount: 1}, nightly); err != nil {
@@ -384,7 +381,7 @@ func TestRunTimerBeforeACall(t *testing.T) {
 				Kind: probev1cajun.CounterKind, Key: key(a), Name: "nightly", Change: adminv1.TimerChange_TIMER_CHANGE_RUN})
 			ran <- err
 		}()
-		during(5 * time.Millisecond) // the commit is on its way
+		time.Sleep(5 * time.Millisecond) // the commit is on its way
 		w.sumOf(t, a, 1)
 		if err := <-ran; err != nil {
 			t.Fatal(err)

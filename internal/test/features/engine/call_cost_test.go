@@ -2,7 +2,6 @@ package engine_test
 
 import (
 	"context"
-	"log/slog"
 	"runtime"
 	"testing"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
 
@@ -46,7 +46,7 @@ func TestCostOfCalls(t *testing.T) {
 			cajun.Handle(relay, func(self *cajun.Self, ctx context.Context, _ *probev1.EchoRequest) (*probev1.EchoReply, error) {
 				return tellAll(ctx, cajun.NewPid(self, kind, "next"))
 			}))
-		node, err := cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithLogger(slog.New(slog.DiscardHandler)), host)
+		node, err := cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), harness.Quiet(), host)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -46,7 +47,7 @@ func TestPrecedenceOfDeliveryLevels(t *testing.T) {
 			kind := &cajun.Kind{Name: "probe.v1.Level", Delivery: c.service, Shards: 1}
 			m := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{Delivery: c.method})
 			got := make(chan guarantee.Level, 1)
-			nodes := neutral.Start(t, 1, cajun.WithDelivery(c.node), cajun.Host(kind, func(*cajun.Self) (*struct{}, error) { return new(struct{}), nil },
+			nodes := harness.Start(t, 1, cajun.WithDelivery(c.node), cajun.Host(kind, func(*cajun.Self) (*struct{}, error) { return new(struct{}), nil },
 				cajun.Handle(m, func(_ *struct{}, ctx context.Context, _ *probev1.EchoRequest) (*probev1.EchoReply, error) {
 					call, _ := cajun.CallFrom(ctx)
 					got <- call.Level
@@ -70,7 +71,7 @@ func TestPrecedenceOfDeliveryLevels(t *testing.T) {
 // immutable.
 func TestCopiesOfLocalRequests(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	ctx := testContext(t)
 	pid := probev1cajun.NewEchoPid(w.Node(0), "a")
 	for name, call := range map[string]func(context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error){"copied": pid.Echo, "shared": pid.EchoShared} {
@@ -92,7 +93,7 @@ func TestCopiesOfLocalRequests(t *testing.T) {
 // TestReplyIsNotTheActorsMemory checks that a caller cannot change the state of an actor through the reply.
 func TestReplyIsNotTheActorsMemory(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	ctx := testContext(t)
 	pid := probev1cajun.NewCounterPid(w.Node(0), "a")
 	r, err := pid.Add(ctx, &probev1.AddRequest{Labels: map[string]int64{"x": 1}})
@@ -110,7 +111,7 @@ func TestReplyIsNotTheActorsMemory(t *testing.T) {
 // key is refused.
 func TestKeyFields(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	ctx := testContext(t)
 	w.sites(t, func(t *testing.T, owner int) {
 		pid := w.echoOn(0, owner, t.Name())
@@ -162,7 +163,7 @@ type callerKey struct{}
 func TestContextOfHandlers(t *testing.T) {
 	neutral.Except(t, neutral.Tracing) // a tracer sets the header traceparent itself
 	t.Parallel()
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	var nested probev1cajun.EchoPid
 	w.on("look", func(ctx context.Context, self *cajun.Self) error {
 		if ctx.Value(callerKey{}) != nil {
@@ -248,7 +249,7 @@ func TestInterceptors(t *testing.T) {
 			}
 		}
 	}
-	w := &world{t: t, stage: s, Cluster: neutral.Start(t, 2, s.options(),
+	w := &probes{stage: s, World: harness.Start(t, 2, s.options(),
 		cajun.WithOutbound(mark("out1"), mark("out2")), cajun.WithInbound(mark("in1"), mark("in2")))}
 	ctx := testContext(t)
 	w.sites(t, func(t *testing.T, owner int) {
@@ -304,7 +305,7 @@ func TestInterceptorCannotDropTheDeadline(t *testing.T) {
 	})
 	t.Parallel()
 	for owner := range 2 {
-		fakeTimeOnce(t, func(t *testing.T, w *world) {
+		fakeTimeOnce(t, func(t *testing.T, w *probes) {
 			g := w.hold(t.Name())
 			pid := w.echoOn(0, owner, t.Name())
 			_, err := pid.EchoQuick(t.Context(), &probev1.EchoRequest{Text: t.Name()})
@@ -319,7 +320,7 @@ func TestInterceptorCannotDropTheDeadline(t *testing.T) {
 func TestFramesAndEpochs(t *testing.T) {
 	t.Parallel()
 	wire := newTap()
-	w := newWorld(t, 2, cajun.WithTransport(wire))
+	w := startProbes(t, 2, cajun.WithTransport(wire))
 	ctx := testContext(t)
 	pid := w.echoOn(0, 1, "a")
 	from := w.Node(0).ID()
@@ -383,7 +384,7 @@ func TestFramesAndEpochs(t *testing.T) {
 func TestRequestOvertakenByManyOthers(t *testing.T) {
 	t.Parallel()
 	gate := &slowLink{Transport: memlink.NewNetwork().Transport(), held: make(chan struct{}), open: make(chan struct{})}
-	w := newWorld(t, 2, cajun.WithTransport(gate))
+	w := startProbes(t, 2, cajun.WithTransport(gate))
 	ctx := testContext(t)
 	pid := w.echoOn(0, 1, "a")
 	gate.method.Store("EchoShared")

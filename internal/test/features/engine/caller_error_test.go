@@ -11,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -131,7 +131,7 @@ func wantEnd(t *testing.T, what string, err error, want []error) {
 // TestErrorsMatchCallersContext checks that the errors of all operations match the error and the cause of the
 // caller's context.
 func TestErrorsMatchCallersContext(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		pid := w.counterOn(0, owner, "busy")
 		for how, end := range endings {
 			for what, call := range contextual {
@@ -156,9 +156,8 @@ func TestErrorsMatchCallersContext(t *testing.T) {
 
 // TestErrorsOfNodeMethodsMatchContext checks the same for methods that belong to no single actor.
 func TestErrorsOfNodeMethodsMatchContext(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		gate := w.hold("wait")
 		pid := w.counterOn(0, 1, "busy")
 		busy := async(func() (*probev1.AddReply, error) {
@@ -182,7 +181,7 @@ func TestErrorsOfNodeMethodsMatchContext(t *testing.T) {
 // TestDeadlineOfHandlerIsNotCallers checks the error of a handler whose own deadline has passed. The caller gets the
 // code DeadlineExceeded, but an error that does not match context.DeadlineExceeded.
 func TestDeadlineOfHandlerIsNotCallers(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		pid := w.counterOn(0, owner, "a")
 		errMine := errors.New("of the handler")
 		w.on("impatient", func(ctx context.Context, _ *cajun.Self) error {

@@ -11,6 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestEndlessChain checks that the end of a chain of messages is logged once, also if its handler runs twice, and that a resend
@@ -20,8 +21,8 @@ func TestEndlessChain(t *testing.T) {
 	for name, owner := range map[string]int{"one actor": 0, "two actors": 1} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				log := new(logBuffer)
-				w := newWorld(t, 2, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+				log := new(harness.Log)
+				w := startProbes(t, 2, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 				a := w.counterOn(0, 0, "a")
 				next := map[string]string{key(a): key(a)}
 				if owner != 0 {
@@ -43,12 +44,12 @@ func TestEndlessChain(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
-					during(time.Minute)
+					time.Sleep(time.Minute)
 					dead := w.deadLetters(t)
 					if n := int(runs.Load()); n != round*chain+1 || len(dead) != 1 || !strings.Contains(dead[0].Reason, "use a timer") {
 						t.Fatalf("round %d: %d runs, and the dead letters are %+v", round, n, dead)
 					}
-					if lines := log.lines("ERROR", "given up", "chain of more than 100"); len(lines) != round {
+					if lines := linesWith(log, "ERROR", "given up", "chain of more than 100"); len(lines) != round {
 						t.Errorf("round %d: the log has %q", round, lines)
 					}
 					if round == 1 {

@@ -18,18 +18,18 @@ import (
 	clustermember "github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/protocol"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/member"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-// clientWorld has one host, and a client node with a Pid.
-type clientWorld struct {
-	*world
+// clientProbes has one host, and a client node with a Pid.
+type clientProbes struct {
+	*probes
 	store   metadata.Store
 	space   metadata.Space
 	machine int
@@ -37,12 +37,11 @@ type clientWorld struct {
 	counter probev1cajun.CounterPid
 }
 
-func withClient(t *testing.T, test func(t *testing.T, w *clientWorld)) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+func withClient(t *testing.T, test func(t *testing.T, w *clientProbes)) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := memmeta.New()
 		t.Cleanup(func() { store.Close() })
-		w := &clientWorld{world: newWorld(t, 0, cajun.WithMetadata(store)), store: store}
+		w := &clientProbes{probes: startProbes(t, 0, cajun.WithMetadata(store)), store: store}
 		w.Add()
 		w.machine = w.Add(extend.WithConfig(func(c *engine.Config) error {
 			c.Hosts = nil
@@ -54,56 +53,49 @@ func withClient(t *testing.T, test func(t *testing.T, w *clientWorld)) {
 
 		var err error
 		w.space, err = metadata.NewSpace(w.client.Cluster().Name)
-		w.must(err)
+		w.Must(err)
 		w.wantSum(0)
 		test(t, w)
 	})
 }
 
-func (w *clientWorld) must(err error) {
-	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-}
-
 // outlastLease cuts the client off until its lease has expired. Resume ends that.
-func (w *clientWorld) outlastLease() {
+func (w *clientProbes) outlastLease() {
 	w.Pause(w.machine)
-	during(2 * member.DefaultTTL)
+	time.Sleep(2 * member.DefaultTTL)
 }
 
 // revoke ends the session of the client at once.
-func (w *clientWorld) revoke() {
-	w.t.Helper()
+func (w *clientProbes) revoke() {
+	w.Helper()
 	self := engine.PartsOf(extend.Engine(w.client)).Members().Find(w.client.ID())
-	w.must(w.store.Revoke(w.t.Context(), self.Lease))
+	w.Must(w.store.Revoke(w.TB.Context(), self.Lease))
 }
 
 // renewSession ends the session of the client, and waits for its next one.
-func (w *clientWorld) renewSession() {
-	w.t.Helper()
+func (w *clientProbes) renewSession() {
+	w.Helper()
 	before := w.client.ID()
 	w.revoke()
-	eventually(w.t, "the client has a new session", func() bool { return w.client.ID() != before })
+	eventually(w.TB, "the client has a new session", func() bool { return w.client.ID() != before })
 }
 
-func (w *clientWorld) add(ctx context.Context, script string) <-chan answer[*probev1.AddReply] {
+func (w *clientProbes) add(ctx context.Context, script string) <-chan answer[*probev1.AddReply] {
 	return async(func() (*probev1.AddReply, error) {
 		return w.counter.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: script})
 	})
 }
 
-func (w *clientWorld) wantSum(want int64) {
-	w.t.Helper()
-	reply, err := w.counter.Get(testContext(w.t), &probev1.GetRequest{})
+func (w *clientProbes) wantSum(want int64) {
+	w.Helper()
+	reply, err := w.counter.Get(testContext(w.TB), &probev1.GetRequest{})
 	if err != nil || reply.GetSum() != want {
-		w.t.Fatalf("the counter has %v, %v, want the sum %d", reply, err, want)
+		w.Fatalf("the counter has %v, %v, want the sum %d", reply, err, want)
 	}
 }
 
 func TestClientJoinsAgain(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		sessions := []string{w.client.ID()}
 		for round := range int64(3) {
 			w.outlastLease()
@@ -114,9 +106,9 @@ func TestClientJoinsAgain(t *testing.T) {
 			synctest.Wait()
 
 			w.Resume(w.machine)
-			w.must((<-w.add(testContext(t), "")).err)
-			w.must((<-waiting).err)
-			w.must(w.client.Ready())
+			w.Must((<-w.add(testContext(t), "")).err)
+			w.Must((<-waiting).err)
+			w.Must(w.client.Ready())
 			w.wantSum(2 * (round + 1))
 
 			if slices.Contains(sessions, w.client.ID()) {
@@ -126,15 +118,15 @@ func TestClientJoinsAgain(t *testing.T) {
 		}
 
 		status, err := extend.Engine(w.client).Admin().GetCluster(testContext(t), &adminv1.GetClusterRequest{})
-		w.must(err)
+		w.Must(err)
 		for _, m := range status.GetMembers() {
 			if m.GetLoad() == nil {
 				t.Errorf("the client's status has no answer of %v", m)
 			}
 		}
 
-		w.must(w.client.Drain(testContext(t)))
-		during(time.Second)
+		w.Must(w.client.Drain(testContext(t)))
+		time.Sleep(time.Second)
 		if members := w.Node(0).Cluster().Members; len(members) != 1 {
 			t.Errorf("after the client's drain, the members are %v", members)
 		}
@@ -143,7 +135,7 @@ func TestClientJoinsAgain(t *testing.T) {
 
 // The actor forgets the replies of an ended session. So a call whose reply was lost must not be retried with the next one.
 func TestClientDoesNotRepeatAcrossSessions(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		gate := w.hold("hold")
 		numbered := w.add(testContext(t), "hold")
 		keyed := w.add(cajun.WithIdempotencyKey(testContext(t), "order-1"), "hold")
@@ -152,23 +144,23 @@ func TestClientDoesNotRepeatAcrossSessions(t *testing.T) {
 
 		w.Lose(0, w.machine)
 		gate.release()
-		during(time.Second)
+		time.Sleep(time.Second)
 		w.renewSession()
 		w.Heal()
 
 		wantOutcome(t, (<-numbered).err, guarantee.MaybeExecuted, "lost its session", "WithIdempotencyKey")
-		w.must((<-keyed).err)
+		w.Must((<-keyed).err)
 		w.wantSum(2)
 	})
 }
 
 func TestClientInterceptorCannotRepeatAcrossSessions(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		twice := func(next cajun.Invoker) cajun.Invoker {
 			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 				if call.Method == "AddOnce" {
 					_, err := next(ctx, call, req)
-					w.must(err)
+					w.Must(err)
 					w.renewSession()
 				}
 				return next(ctx, call, req)
@@ -188,9 +180,9 @@ func TestClientInterceptorCannotRepeatAcrossSessions(t *testing.T) {
 }
 
 func TestClientTransactionRunsAgainInTheNextSession(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		runs := 0
-		w.must(cajun.Atomically(testContext(t), w.client, func(ctx context.Context) error {
+		w.Must(cajun.Atomically(testContext(t), w.client, func(ctx context.Context) error {
 			runs++
 			_, err := w.counter.AddOnce(ctx, &probev1.AddRequest{Amount: 1})
 			if runs == 1 {
@@ -207,7 +199,7 @@ func TestClientTransactionRunsAgainInTheNextSession(t *testing.T) {
 }
 
 func TestClientKeepsTheOrderOfItsMessages(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		var mu sync.Mutex
 		var ran []string
 		for _, name := range []string{"first", "second"} {
@@ -223,10 +215,10 @@ func TestClientKeepsTheOrderOfItsMessages(t *testing.T) {
 		}
 
 		ctx := cajun.WithLevel(testContext(t), guarantee.ExactlyOnce)
-		w.must(w.counter.NoteSlow(ctx, &probev1.AddRequest{Script: "first"}))
+		w.Must(w.counter.NoteSlow(ctx, &probev1.AddRequest{Script: "first"}))
 		w.renewSession()
-		w.must(w.counter.NoteSlow(ctx, &probev1.AddRequest{Script: "second"}))
-		during(time.Minute)
+		w.Must(w.counter.NoteSlow(ctx, &probev1.AddRequest{Script: "second"}))
+		time.Sleep(time.Minute)
 
 		mu.Lock()
 		defer mu.Unlock()
@@ -238,23 +230,23 @@ func TestClientKeepsTheOrderOfItsMessages(t *testing.T) {
 
 // A host drops the one-way call of a node that is no member, and cannot say so.
 func TestClientOneWayCallWaitsForTheSession(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		w.outlastLease()
 		short, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		wantOutcome(t, w.counter.Note(short, &probev1.AddRequest{Amount: 16}), guarantee.NotExecuted, "metadata store")
 
 		w.Resume(w.machine)
-		w.must(w.counter.Note(testContext(t), &probev1.AddRequest{Amount: 1}))
+		w.Must(w.counter.Note(testContext(t), &probev1.AddRequest{Amount: 1}))
 		w.wantSum(1)
 	})
 }
 
 func TestClientWatchGoesOn(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		var sums []int64
 		for reply, err := range cajun.Watch(testContext(t), w.counter.Get, &probev1.GetRequest{}) {
-			w.must(err)
+			w.Must(err)
 			sums = append(sums, reply.GetSum())
 			if len(sums) == 3 {
 				break
@@ -262,7 +254,7 @@ func TestClientWatchGoesOn(t *testing.T) {
 
 			w.outlastLease()
 			_, err = probev1cajun.NewCounterPid(w.Node(0), "a").AddOnce(testContext(t), &probev1.AddRequest{Amount: 1})
-			w.must(err)
+			w.Must(err)
 			w.Resume(w.machine)
 		}
 		if !slices.Equal(sums, []int64{0, 1, 2}) {
@@ -272,7 +264,7 @@ func TestClientWatchGoesOn(t *testing.T) {
 }
 
 func TestClientPartitionOutlastsItsSession(t *testing.T) {
-	withClient(t, func(t *testing.T, w *clientWorld) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
 		w.renewSession()
 		w.Partition(0, w.machine)
 		w.renewSession()
@@ -284,20 +276,20 @@ func TestClientPartitionOutlastsItsSession(t *testing.T) {
 }
 
 func TestClientStopsIfItCannotJoinAgain(t *testing.T) {
-	changes := map[string]func(w *clientWorld) metadata.Op{
-		"emptied or restored": func(w *clientWorld) metadata.Op { return metadata.Delete(w.space.ClusterID()) },
-		"future": func(w *clientWorld) metadata.Op {
+	changes := map[string]func(w *clientProbes) metadata.Op{
+		"emptied or restored": func(w *clientProbes) metadata.Op { return metadata.Delete(w.space.ClusterID()) },
+		"future": func(w *clientProbes) metadata.Op {
 			record, err := (&clustermember.Member{Session: "s", Name: "future", Protocol: protocol.Own + 2, ClientOnly: true}).Encode()
-			w.must(err)
+			w.Must(err)
 			return metadata.Put(w.space.Member("s"), record, 0)
 		},
 	}
 	for reason, change := range changes {
 		t.Run(reason, func(t *testing.T) {
-			withClient(t, func(t *testing.T, w *clientWorld) {
-				w.must(w.Node(0).Close())
+			withClient(t, func(t *testing.T, w *clientProbes) {
+				w.Must(w.Node(0).Close())
 				_, err := w.store.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{change(w)}})
-				w.must(err)
+				w.Must(err)
 				w.revoke()
 
 				receive(t, "the client stops", w.client.Done())

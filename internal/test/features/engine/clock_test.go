@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/member"
 )
@@ -18,11 +18,11 @@ import (
 const twoDays = 48 * time.Hour
 
 // stepped runs a test for each kind of clock step: on the node of the actor or on all nodes, forwards or backwards.
-func stepped(t *testing.T, f func(t *testing.T, w *world, a probev1cajun.CounterPid, step func())) {
+func stepped(t *testing.T, f func(t *testing.T, w *probes, a probev1cajun.CounterPid, step func())) {
 	for _, d := range []time.Duration{twoDays, -twoDays} {
 		for _, nodes := range []int{1, 3} {
 			t.Run(fmt.Sprintf("%v on %d of 3", d, nodes), func(t *testing.T) {
-				fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+				fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 					f(t, w, w.counterOn(0, owner, "a"), func() {
 						for i := range nodes {
 							w.StepClock((owner+i)%3, d)
@@ -36,7 +36,7 @@ func stepped(t *testing.T, f func(t *testing.T, w *world, a probev1cajun.Counter
 
 // TestKeysOutliveClockSteps checks that steps of the wall clocks do not make an actor forget an idempotency key.
 func TestKeysOutliveClockSteps(t *testing.T) {
-	stepped(t, func(t *testing.T, w *world, a probev1cajun.CounterPid, step func()) {
+	stepped(t, func(t *testing.T, w *probes, a probev1cajun.CounterPid, step func()) {
 		expect := func(when string, sum int64) {
 			t.Helper()
 			a = counterFrom(w.Node(0), key(a))
@@ -48,15 +48,14 @@ func TestKeysOutliveClockSteps(t *testing.T) {
 		expect("at first", 1)
 		step()
 		expect("after the step", 1)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		owner := w.Owner(a)
-		w.Kill(owner)
-		w.Restart(owner)
+		w.Crash(owner)
 		expect("after a restart of the owner", 1)
 		for i := range 3 {
 			w.Kill(i)
 		}
-		during(time.Hour)
+		time.Sleep(time.Hour)
 		for i := range 3 {
 			w.Restart(i)
 		}
@@ -67,7 +66,7 @@ func TestKeysOutliveClockSteps(t *testing.T) {
 // TestTimersOutliveClockSteps checks that steps of the wall clocks do not change when timers are due.
 func TestTimersOutliveClockSteps(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	stepped(t, func(t *testing.T, w *world, a probev1cajun.CounterPid, step func()) {
+	stepped(t, func(t *testing.T, w *probes, a probev1cajun.CounterPid, step func()) {
 		schedule := func(name string) {
 			t.Helper()
 			timer := cajun.Timer{Name: name, After: 10 * time.Minute, Every: 10 * time.Minute}
@@ -76,17 +75,17 @@ func TestTimersOutliveClockSteps(t *testing.T) {
 			}
 		}
 		schedule("before")
-		during(2 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		step()
 		schedule("after")
-		during(7*time.Minute + 30*time.Second)
+		time.Sleep(7*time.Minute + 30*time.Second)
 		w.sumOf(t, a, 0)
-		during(35 * time.Second)
+		time.Sleep(35 * time.Second)
 		w.sumOf(t, a, 1)
-		during(2 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		w.sumOf(t, a, 2)
 		w.Kill(w.Owner(a))
-		during(10 * time.Minute)
+		time.Sleep(10 * time.Minute)
 		for i := range 3 {
 			if w.Node(i).Ready() == nil {
 				a = counterFrom(w.Node(i), key(a))
@@ -99,7 +98,7 @@ func TestTimersOutliveClockSteps(t *testing.T) {
 // TestRetriesOutliveClockSteps checks that steps of the wall clocks do not change the pause before a failed message
 // is retried.
 func TestRetriesOutliveClockSteps(t *testing.T) {
-	stepped(t, func(t *testing.T, w *world, a probev1cajun.CounterPid, step func()) {
+	stepped(t, func(t *testing.T, w *probes, a probev1cajun.CounterPid, step func()) {
 		var runs atomic.Int64
 		w.on("fail", func(context.Context, *cajun.Self) error {
 			if runs.Add(1) < 4 {
@@ -124,7 +123,7 @@ func TestRetriesOutliveClockSteps(t *testing.T) {
 // hours in which the cluster was running.
 func TestOutage(t *testing.T) {
 	outage := func(t *testing.T, known bool, opts ...cajun.Option) {
-		fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+		fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 			a := w.counterOn(0, owner, "a")
 			add := func(when string, sum int64) {
 				t.Helper()
@@ -139,10 +138,10 @@ func TestOutage(t *testing.T) {
 			}
 			w.Kill(0)
 			w.Kill(1)
-			during(twoDays)
+			time.Sleep(twoDays)
 			w.Restart(0)
 			w.Restart(1)
-			during(10 * time.Second)
+			time.Sleep(10 * time.Second)
 			w.sumOf(t, counterFrom(w.Node(0), key(a)), 11)
 			if known {
 				add("after the outage", 12)
@@ -180,17 +179,16 @@ func (s *sleeper) Boot() time.Duration {
 
 // TestTimersAfterSleep checks that timers that became due while the machine slept call soon after it wakes up.
 func TestTimersAfterSleep(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		machine := &sleeper{Clock: member.SystemClock()}
-		w := newWorld(t, 2, cajun.WithClock(machine))
+		w := startProbes(t, 2, cajun.WithClock(machine))
 		a := w.counterOn(0, 0, "a")
 		if err := cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "t", After: time.Hour}); err != nil {
 			t.Fatal(err)
 		}
-		during(10 * time.Minute)
+		time.Sleep(10 * time.Minute)
 		machine.slept.Add(int64(50 * time.Minute))
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 		if runs := w.runsOf(key(a)); runs != 1 { // a call would load the actor and could hide a missing timer
 			t.Errorf("the timer has called %d times, want 1", runs)
 		}

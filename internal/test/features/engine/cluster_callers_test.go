@@ -4,20 +4,20 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/cluster/member"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -56,7 +56,7 @@ func newCallers(t *testing.T) *callers {
 func (c *callers) start(meta metadata.Store) *cajun.Node {
 	c.t.Helper()
 	node, err := cajun.Start(c.t.Context(), c.stage.options(), cajun.WithMetadata(meta), cajun.WithState(c.records),
-		cajun.WithTransport(c.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)), neutral.Options(c.t))
+		cajun.WithTransport(c.network.Transport()), harness.Quiet(), neutral.Options(c.t))
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -184,8 +184,7 @@ func (l late) Watch(ctx context.Context, prefix string, after int64) <-chan meta
 // TestCallsOfEndedSessions checks that an actor forgets the calls of a session after the session has ended. Later
 // repeats of these calls must be refused, also by a next owner that did not see the end of the session.
 func TestCallsOfEndedSessions(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c := newCallers(t)
 		c.join()
 		defer c.spy.endpoint.Close()
@@ -206,9 +205,9 @@ func TestCallsOfEndedSessions(t *testing.T) {
 		wantSum(t, probev1cajun.NewCounterPid(first, "a"), 10, 1)
 		next := c.start(blind{c.meta, c.id}) // this node sees the session while it is a member
 		defer next.Close()
-		during(balanceTime)
+		time.Sleep(balanceTime)
 		c.leave()
-		during(balanceTime)
+		time.Sleep(balanceTime)
 		refused("after the session's end", c.call(first))
 		if got := c.rows(first); !slices.Contains(got, "c/"+c.id) {
 			t.Errorf("rows before the next commit: %q", got)
@@ -231,8 +230,7 @@ func TestCallsOfEndedSessions(t *testing.T) {
 // TestCallersUnknownToTheOwner checks that an owner accepts calls of a new session before it has heard that the
 // session joined. The session must not be taken for an ended one.
 func TestCallersUnknownToTheOwner(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		c := newCallers(t)
 		first := c.start(c.meta)
 		defer first.Close()
@@ -240,7 +238,7 @@ func TestCallersUnknownToTheOwner(t *testing.T) {
 		behind := late{c.meta, c.space.Members(), new(atomic.Bool)}
 		next := c.start(behind)
 		defer next.Close()
-		during(balanceTime)
+		time.Sleep(balanceTime)
 		behind.on.Store(true)
 		c.join()
 		defer c.spy.endpoint.Close()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
@@ -33,7 +34,7 @@ func (h *hand) isOutside() bool {
 func (h *hand) do(ctx context.Context, t task) error {
 	switch {
 	case t.Do == "wait":
-		during(t.After)
+		time.Sleep(t.After)
 		return nil
 	case t.isCall():
 		if t.Within > 0 {

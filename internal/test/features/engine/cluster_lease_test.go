@@ -9,12 +9,11 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/member"
 )
 
@@ -23,7 +22,7 @@ import (
 func TestClusterPausedOwner(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newStage()
-		c := neutral.Start(t, 3, s.options())
+		c := harness.Start(t, 3, s.options())
 		open := make(chan struct{})
 		entered := make(chan struct{}, 8)
 		s.on("hold", func(context.Context, *cajun.Self) error { entered <- struct{}{}; <-open; return nil })
@@ -66,7 +65,7 @@ func TestClusterPausedOwner(t *testing.T) {
 		runs := ran()
 
 		c.Pause(1)
-		during(member.DefaultTTL)
+		time.Sleep(member.DefaultTTL)
 		if err := paused.Ready(); !errors.Is(err, member.ErrSuspended) {
 			t.Fatalf("Ready returned %v after the lease had expired, want ErrSuspended", err)
 		}
@@ -79,7 +78,7 @@ func TestClusterPausedOwner(t *testing.T) {
 			_, err := localEcho.Echo(short(), &probev1.EchoRequest{Text: "x"})
 			return err
 		})
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 		select {
 		case r := <-results:
 			if r.err == nil {
@@ -100,7 +99,7 @@ func TestClusterPausedOwner(t *testing.T) {
 		if err := paused.Err(); !errors.Is(err, member.ErrLost) {
 			t.Errorf("the continued node ended with %v, want ErrLost", err)
 		}
-		during(30 * time.Second) // longer than every deadline
+		time.Sleep(30 * time.Second) // longer than every deadline
 		for range 3 {
 			if r := <-results; r.what == "the local call in the counter's handler" && r.err == nil {
 				t.Errorf("%s succeeded although another node owned the actor", r.what)
@@ -114,7 +113,7 @@ func TestClusterPausedOwner(t *testing.T) {
 }
 
 // clusterKey returns the key of an actor on the given node.
-func clusterKey(t *testing.T, c *cajuntest.Cluster, owner int, name string, pid func(key string) cajun.Target) string {
+func clusterKey(t *testing.T, c *harness.World, owner int, name string, pid func(key string) cajun.Target) string {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
@@ -144,7 +143,7 @@ func clusterKey(t *testing.T, c *cajuntest.Cluster, owner int, name string, pid 
 func TestClusterPartition(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := newStage()
-		c := neutral.Start(t, 3, s.options())
+		c := harness.Start(t, 3, s.options())
 		key := clusterKey(t, c, 1, "key", func(key string) cajun.Target { return probev1cajun.NewCounterPid(c.Node(0), key) })
 		add := func(through int, limit time.Duration, level guarantee.Level) error {
 			ctx, cancel := context.WithTimeout(t.Context(), limit)
@@ -161,7 +160,7 @@ func TestClusterPartition(t *testing.T) {
 		if err := errors.Join(add(1, time.Second, guarantee.AtMostOnce), add(2, time.Second, guarantee.AtMostOnce)); err != nil {
 			t.Error("calls from nodes that reach the owner failed:", err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		after, _ := c.Node(2).Cluster().Owner(probev1cajun.NewCounterPid(c.Node(2), key))
 		if before != after || len(c.Node(2).Cluster().Members) != 3 {
 			t.Errorf("the actor moved from %+v to %+v", before, after)

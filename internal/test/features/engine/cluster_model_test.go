@@ -9,13 +9,12 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
@@ -37,9 +36,8 @@ func eachSeed(t *testing.T, n int, campaign func(t *testing.T, rnd *rand.Rand)) 
 
 // model records the result of every call. Each call leaves its own label in the state of its actor.
 type model struct {
-	t      *testing.T
+	*harness.World
 	stage  *stage
-	c      *cajuntest.Cluster
 	actors int
 
 	mu   sync.Mutex
@@ -54,11 +52,11 @@ type verdict struct {
 
 // newModel starts nodes that host actors, and then a client.
 func newModel(t *testing.T, nodes int) *model {
-	m := &model{t: t, stage: newStage(), c: neutral.Start(t, 0), actors: 36, told: make(map[string]map[string]verdict)}
+	m := &model{World: harness.Start(t, 0), stage: newStage(), actors: 36, told: make(map[string]map[string]verdict)}
 	for range nodes {
-		m.c.Add(m.stage.options())
+		m.Add(m.stage.options())
 	}
-	m.c.Add(cajun.WithClientOnly())
+	m.Add(cajun.WithClientOnly())
 	return m
 }
 
@@ -78,8 +76,8 @@ func (m *model) calls(rnd *rand.Rand, caller, through int, stop <-chan struct{})
 		if level == guarantee.AtMostOnce {
 			patience = 2 * time.Second // the request or the reply may be lost
 		}
-		ctx, cancel := context.WithTimeout(m.t.Context(), patience)
-		pid := probev1cajun.NewCounterPid(m.c.Node(through), actor)
+		ctx, cancel := context.WithTimeout(m.TB.Context(), patience)
+		pid := probev1cajun.NewCounterPid(m.Node(through), actor)
 		_, err := pid.Add(cajun.WithLevel(ctx, level), &probev1.AddRequest{Amount: 1, Labels: map[string]int64{label: 1}})
 		cancel()
 		m.mu.Lock()
@@ -93,31 +91,31 @@ func (m *model) calls(rnd *rand.Rand, caller, through int, stop <-chan struct{})
 
 // check compares the results of the calls with the stored states. The client must be able to reach the actors.
 func (m *model) check() {
-	m.t.Helper()
+	m.Helper()
 	counts := make(map[string]int)
 	for actor, calls := range m.told {
-		ctx, cancel := context.WithTimeout(m.t.Context(), time.Minute)
-		stored, err := probev1cajun.NewCounterPid(m.c.Node(m.c.Size()-1), actor).AddSure(ctx, &probev1.AddRequest{})
+		ctx, cancel := context.WithTimeout(m.TB.Context(), time.Minute)
+		stored, err := probev1cajun.NewCounterPid(m.Node(m.Size()-1), actor).AddSure(ctx, &probev1.AddRequest{})
 		cancel()
 		if err != nil {
-			m.t.Errorf("actor %s cannot be read: %v", actor, err)
+			m.Errorf("actor %s cannot be read: %v", actor, err)
 			continue
 		}
 		for label := range stored.GetByLabel() {
 			if _, known := calls[label]; !known {
-				m.t.Errorf("actor %s has the label of an unknown call: %s", actor, label)
+				m.Errorf("actor %s has the label of an unknown call: %s", actor, label)
 			}
 		}
 		for label, v := range calls {
 			ran := stored.GetByLabel()[label]
 			switch {
 			case v.err == nil && ran == 0:
-				m.t.Errorf("%v call %s of actor %s succeeded, but its change is not stored", v.level, label, actor)
+				m.Errorf("%v call %s of actor %s succeeded, but its change is not stored", v.level, label, actor)
 			case v.level != guarantee.AtLeastOnce && ran > 1:
-				m.t.Errorf("%v call %s of actor %s took effect %d times, want at most 1; its error was %v",
+				m.Errorf("%v call %s of actor %s took effect %d times, want at most 1; its error was %v",
 					v.level, label, actor, ran, v.err)
 			case v.err != nil && ran > 0 && (v.outcome == guarantee.NotExecuted || v.outcome == guarantee.NotCommitted):
-				m.t.Errorf("%v call %s of actor %s took effect %d times, but its outcome was %v: %v",
+				m.Errorf("%v call %s of actor %s took effect %d times, but its outcome was %v: %v",
 					v.level, label, actor, ran, v.outcome, v.err)
 			}
 			if v.err == nil {
@@ -127,7 +125,7 @@ func (m *model) check() {
 			}
 		}
 	}
-	m.t.Logf("calls by level and outcome: %v", counts)
+	m.Logf("calls by level and outcome: %v", counts)
 }
 
 // run makes calls through the given nodes while disturb runs.
@@ -143,9 +141,6 @@ func (m *model) run(rnd *rand.Rand, through []int, disturb func()) {
 	callers.Wait()
 }
 
-// during waits for d, which takes no real time in a bubble.
-func during(d time.Duration) { <-time.After(d) }
-
 // TestClusterWithABadLink checks that all guarantees hold on a link that loses, repeats, reorders and delays frames.
 // Calls that may be retried must succeed.
 func TestClusterWithABadLink(t *testing.T) {
@@ -153,10 +148,10 @@ func TestClusterWithABadLink(t *testing.T) {
 		m := newModel(t, 3)
 		m.run(rnd, []int{0, 0, 1, 1, 2, 2, 3, 3, 3, 3}, func() {
 			for range 4 {
-				m.c.Faults(faults.BadLink(rnd))
-				during(2 * time.Second)
+				m.Faults(faults.BadLink(rnd))
+				time.Sleep(2 * time.Second)
 			}
-			m.c.Faults(link.Faults{})
+			m.Faults(link.Faults{})
 		})
 		m.check()
 		for actor, calls := range m.told {
@@ -179,7 +174,7 @@ func TestClusterCampaign(t *testing.T) {
 		m.run(rnd, []int{0, 1, 2, nodes, nodes}, func() {
 			for range 5 {
 				m.disturb(rnd, nodes)
-				during(time.Duration(rnd.IntN(2000)) * time.Millisecond)
+				time.Sleep(time.Duration(rnd.IntN(2000)) * time.Millisecond)
 			}
 		})
 		m.check()
@@ -188,8 +183,8 @@ func TestClusterCampaign(t *testing.T) {
 
 // disturb causes a random fault of one of the first nodes or of the link, and ends it.
 func (m *model) disturb(rnd *rand.Rand, nodes int) {
-	m.t.Helper()
-	in := &faults.Injector{Cluster: m.c, Nodes: nodes}
+	m.Helper()
+	in := &faults.Injector{Cluster: m.Cluster, Nodes: nodes}
 	f := in.Draw(rnd, faults.Kill, faults.Kill, faults.Pause, faults.Partition, faults.Link, faults.Drain)
 	f.Lasts, f.Link = faults.UpTo(rnd, 8*time.Second), faults.BadLink(rnd)
 	f.Other = (f.Node + 1 + rnd.IntN(nodes)) % (nodes + 1) // perhaps the client
@@ -199,12 +194,12 @@ func (m *model) disturb(rnd *rand.Rand, nodes int) {
 	case faults.Kill: // the node stays away for longer than its lease, or shorter
 		f.Lasts = faults.UpTo(rnd, 2*time.Second, 32*time.Second)
 	}
-	m.t.Log(f)
+	m.Log(f)
 	if err := in.Cause(f); err != nil {
-		m.t.Error("the drain failed:", err)
+		m.Error("the drain failed:", err)
 	}
 	if f.Kind == faults.Pause {
-		during(2 * time.Second) // a node that has lost its session notices it
+		time.Sleep(2 * time.Second) // a node that has lost its session notices it
 		in.Revive()
 	}
 }

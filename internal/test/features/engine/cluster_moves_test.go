@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -13,6 +12,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -22,9 +22,8 @@ import (
 // TestTurnBeforeFailedDrainIsNotStored drains a node with a handler that ignores the end of its context. The target
 // of the move dies, so the node serves the actor again. The old turn must not be stored then.
 func TestTurnBeforeFailedDrainIsNotStored(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		pid := w.counterOn(1, 1, "k")
 		door := w.hold("stubborn")
 		left := async(func() (*probev1.AddReply, error) {
@@ -37,7 +36,7 @@ func TestTurnBeforeFailedDrainIsNotStored(t *testing.T) {
 			t.Fatal("Drain returned nil although a handler runs")
 		}
 		w.Kill(0)
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 		wantSum(t, pid, 0, 0)
 		door.release()
 		if got := <-left; got.err == nil {
@@ -71,11 +70,11 @@ func (h hanging) Commit(ctx context.Context, t metadata.Txn) (metadata.Result, e
 	return h.Store.Commit(ctx, t)
 }
 
-// failedDrain returns a world with one node, whose Drain has failed because a handler ran too long. The metadata
+// failedDrain returns a cluster with one node, whose Drain has failed because a handler ran too long. The metadata
 // store does not answer until down is set to false.
-func failedDrain(t *testing.T) (w *world, down *atomic.Bool) {
+func failedDrain(t *testing.T) (w *probes, down *atomic.Bool) {
 	down = new(atomic.Bool)
-	w = newWorld(t, 1, cajun.WithMetadata(hanging{memmeta.New(), down}))
+	w = startProbes(t, 1, cajun.WithMetadata(hanging{memmeta.New(), down}))
 	door := w.hold("door")
 	call := async(func() (*probev1.EchoReply, error) {
 		return probev1cajun.NewEchoPid(w.Node(0), "a").Echo(testContext(t), &probev1.EchoRequest{Text: "door"})
@@ -95,11 +94,10 @@ func failedDrain(t *testing.T) (w *world, down *atomic.Bool) {
 // TestNodeServesAgainAfterFailedDrain checks that a node whose drain failed serves its shards again, as soon as the
 // metadata store answers.
 func TestNodeServesAgainAfterFailedDrain(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		w, down := failedDrain(t)
 		time.AfterFunc(9*time.Second, func() { down.Store(false) })
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		for i := range 10 {
 			if _, err := probev1cajun.NewEchoPid(w.Node(0), fmt.Sprint(i)).Echo(testContext(t), &probev1.EchoRequest{}); err != nil {
 				t.Fatal(err)
@@ -116,7 +114,7 @@ func TestDrainAfterFailedDrain(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			w, down := failedDrain(t)
 			down.Store(false)
-			during(time.Duration(i) * 10 * time.Millisecond)
+			time.Sleep(time.Duration(i) * 10 * time.Millisecond)
 			if err := w.Node(0).Drain(testContext(t)); err != nil {
 				t.Error(err)
 			}
@@ -136,7 +134,7 @@ func (s behind) Watch(ctx context.Context, prefix string, after int64) <-chan me
 	go func() {
 		defer close(out)
 		for b := range in {
-			during(time.Second)
+			time.Sleep(time.Second)
 			select {
 			case out <- b:
 			case <-ctx.Done():
@@ -149,15 +147,14 @@ func (s behind) Watch(ctx context.Context, prefix string, after int64) <-chan me
 // TestRetriesToLaggingNodeHavePauses checks a caller that knows the next owner of an actor earlier than this owner
 // itself. The caller must retry with pauses, not as fast as it can.
 func TestRetriesToLaggingNodeHavePauses(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		wire := newTap()
 		stage := newStage()
 		meta := memmeta.New()
 		records := memstate.New()
 		start := func(meta metadata.Store, opts ...cajun.Option) *cajun.Node {
 			n, err := cajun.Start(t.Context(), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithTransport(wire),
-				cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+				harness.Quiet())...)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -173,9 +170,9 @@ func TestRetriesToLaggingNodeHavePauses(t *testing.T) {
 		// The low weight keeps all shards at the first node.
 		next := start(behind{meta}, cajun.WithWeight(1e-9), stage.options())
 		defer next.Close()
-		during(3 * time.Second)
+		time.Sleep(3 * time.Second)
 		first.Close()
-		during(50 * time.Millisecond) // the caller knows that the first node has left, and next does not
+		time.Sleep(50 * time.Millisecond) // the caller knows that the first node has left, and next does not
 		requests := new(atomic.Int64)
 		wire.watch(func(from string, f link.Frame) bool {
 			if from == caller.ID() && f.Request != nil {

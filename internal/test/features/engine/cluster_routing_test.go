@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"sync"
 	"testing"
@@ -19,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -53,7 +52,7 @@ func (s *spy) ask(t *testing.T, to link.Peer, r link.Request) []link.Response {
 	if err := s.endpoint.Send(t.Context(), to, link.Frame{Request: &r}); err != nil {
 		t.Fatal(err)
 	}
-	during(time.Second)
+	time.Sleep(time.Second)
 	var got []link.Response
 	for len(s.responses) > 0 {
 		got = append(got, <-s.responses)
@@ -70,7 +69,7 @@ func TestClusterReceiverChecks(t *testing.T) {
 		meta := memmeta.New()
 		records := memstate.New()
 		node, err := cajun.Start(t.Context(), stage.options(), cajun.WithMetadata(meta), cajun.WithState(records),
-			cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+			cajun.WithTransport(network.Transport()), harness.Quiet())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -140,7 +139,7 @@ func numbered(i int) (kind *cajun.Kind, method *cajun.Method[*probev1.EchoReques
 func TestClusterOfManyKinds(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		const kinds = 12
-		c := neutral.Start(t, 0)
+		c := harness.Start(t, 0)
 		call := make([]func(through int, key string, limit time.Duration, level guarantee.Level) error, kinds)
 		pids := make([]func(key string) cajun.Pid, kinds)
 		hosts := make([][]cajun.Option, 3) // node i%3 hosts kind i; node (i+1)%3 hosts it, too, if i is even
@@ -178,7 +177,7 @@ func TestClusterOfManyKinds(t *testing.T) {
 
 		// Only node 1 hosts kind 1.
 		c.Kill(1)
-		during(2 * time.Second)
+		time.Sleep(2 * time.Second)
 		err := call[1](client, "k0", time.Minute, guarantee.AtMostOnce)
 		wantOutcome(t, err, guarantee.NotExecuted, "no live node", "probe.v1.Kind1")
 		if err := call[4](client, "k0", time.Minute, guarantee.AtLeastOnce); err != nil {
@@ -186,7 +185,7 @@ func TestClusterOfManyKinds(t *testing.T) {
 		}
 		patient := make(chan error, 1)
 		go func() { patient <- call[1](client, "k0", 10*time.Minute, guarantee.AtLeastOnce) }()
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		c.Restart(1)
 		if err := <-patient; err != nil {
 			t.Error("the call did not succeed after the only host of its kind had restarted:", err)
@@ -211,17 +210,17 @@ func testMovesUnderLoad(t *testing.T, rnd *rand.Rand) {
 	m.actors = 60
 	var grow sync.Once
 	m.run(rnd, []int{0, 0, 2, 2, 2, 2, 2, 2}, func() {
-		during(time.Second)
+		time.Sleep(time.Second)
 		for range 3 {
-			grow.Do(func() { m.c.Add(m.stage.options()) })
-			during(time.Second)
+			grow.Do(func() { m.Add(m.stage.options()) })
+			time.Sleep(time.Second)
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-			if err := m.c.Node(1).Drain(ctx); err != nil {
+			if err := m.Node(1).Drain(ctx); err != nil {
 				t.Error("the drain failed:", err)
 			}
 			cancel()
-			m.c.Restart(1)
-			during(time.Second)
+			m.Restart(1)
+			time.Sleep(time.Second)
 		}
 	})
 	m.check()

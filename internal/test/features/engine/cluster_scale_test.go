@@ -11,7 +11,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
@@ -63,7 +63,7 @@ func TestManyNodesLoseTheirLeader(t *testing.T) {
 	nodes := rounds(50, 150)
 	kinds := newManyKinds()
 	random := seed.For(t)
-	c := neutral.Start(t, 5, kinds.host(), cajun.WithLeaseTTL(time.Hour)) // so many nodes keep a slow machine from renewing
+	c := harness.Start(t, 5, kinds.host(), cajun.WithLeaseTTL(time.Hour)) // so many nodes keep a slow machine from renewing
 	callers := []*cajun.Node{c.Client(), c.Node(1), c.Node(2), c.Node(3), c.Node(4)}
 
 	var calls atomic.Int64
@@ -100,21 +100,8 @@ func TestManyNodesLoseTheirLeader(t *testing.T) {
 	}
 	c.Kill(0)
 	killed := calls.Load()
-	await(t, func() bool {
+	harness.Until(t, 30*time.Second, "a new leader, and further calls", func() bool {
 		now := c.Node(1).Cluster().Leader
 		return (now != "" && now != leader && calls.Load() > killed+1000) || t.Failed()
 	})
-}
-
-// await polls until the condition holds, for 30 seconds at most.
-func await(t *testing.T, holds func() bool) {
-	t.Helper()
-	limit := time.After(30 * time.Second)
-	for !holds() {
-		select {
-		case <-time.After(10 * time.Millisecond):
-		case <-limit:
-			t.Fatal("the condition did not hold within 30 seconds")
-		}
-	}
 }

@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
@@ -14,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
@@ -63,7 +63,7 @@ func (s *storm) start(i int) {
 			own = cajun.WithClientOnly()
 		}
 		n, err := cajun.Start(s.t.Context(), own, cajun.WithMetadata(d.Metadata(s.meta)), cajun.WithState(d.State(s.records)),
-			cajun.WithTransport(s.network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)), neutral.Options(s.t))
+			cajun.WithTransport(s.network.Transport()), harness.Quiet(), neutral.Options(s.t))
 		if err == nil {
 			s.mu.Lock()
 			defer s.mu.Unlock()
@@ -133,14 +133,14 @@ func (s *storm) disturb(rnd *rand.Rand) {
 // calm ends all faults, and restarts the nodes that have lost their sessions.
 func (s *storm) calm() {
 	s.stores.SetTrouble(faults.Trouble{})
-	during(time.Minute)
+	time.Sleep(time.Minute)
 	for i := -1; i < len(s.nodes); i++ {
 		if n := s.node(i); faults.HasStopped(n) {
 			n.Close()
 			s.start(i)
 		}
 	}
-	during(time.Minute)
+	time.Sleep(time.Minute)
 }
 
 // bookings counts for each actor the calls that succeeded and the calls that failed. A failed call may have taken
@@ -183,7 +183,7 @@ func TestClusterStorm(t *testing.T) {
 			})
 		}
 		for range 25 {
-			during(time.Duration(rnd.Int64N(int64(4 * time.Second))))
+			time.Sleep(time.Duration(rnd.Int64N(int64(4 * time.Second))))
 			s.disturb(rnd)
 		}
 		close(over)

@@ -131,7 +131,7 @@ func (s *streams) follow(ctx context.Context, cancel func(), rnd *rand.Rand, act
 		left = rnd.IntN(200)
 	case 2:
 		if rnd.IntN(4) == 0 { // this stream is opened, but never read
-			during(time.Duration(rnd.IntN(5000)) * time.Millisecond)
+			time.Sleep(time.Duration(rnd.IntN(5000)) * time.Millisecond)
 			cancel()
 			return
 		}
@@ -166,7 +166,7 @@ func (s *streams) follow(ctx context.Context, cancel func(), rnd *rand.Rand, act
 			return
 		}
 		if patience > 0 {
-			during(patience)
+			time.Sleep(patience)
 		}
 	}
 	s.t.Errorf("%s: the stream ended without an error, but streams of this method never end", actor)
@@ -189,7 +189,7 @@ func (s *streams) end(actor, how string, err error) {
 func newStreams(t *testing.T, on *stage, nodes int, node func(i int) *cajun.Node) *streams {
 	on.on("fail", func(context.Context, *cajun.Self) error { return errRehearsed })
 	on.on("panic", func(context.Context, *cajun.Self) error { panic(errRehearsed) })
-	on.on("slow", func(context.Context, *cajun.Self) error { during(20 * time.Millisecond); return nil })
+	on.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(20 * time.Millisecond); return nil })
 	on.on("leave", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
 	return &streams{t: t, actors: 5, nodes: nodes, node: node,
 		known: make(map[string]int64), last: make(map[*struct{ actor string }]int64), ends: make(map[string]int)}
@@ -213,11 +213,11 @@ func (s *streams) run(rnd *rand.Rand, disturb, calm func()) {
 	close(stop)
 	writers.Wait()
 	calm()
-	during(2 * time.Minute) // slow readers get the last event in this time
+	time.Sleep(2 * time.Minute) // slow readers get the last event in this time
 	s.audit()
 	close(away)
 	readers.Wait()
-	during(time.Minute)
+	time.Sleep(time.Minute)
 	for i := range s.nodes {
 		n := s.node(i)
 		reading, feeding := dispatch.Of(extend.Engine(n)).Peers.Streams()
@@ -255,10 +255,10 @@ func TestStreamStorm(t *testing.T) {
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
 		const nodes = 3
 		m := newModel(t, nodes)
-		s := newStreams(t, m.stage, nodes+1, m.c.Node)
+		s := newStreams(t, m.stage, nodes+1, m.Node)
 		s.run(rnd, func() {
 			for range 6 {
-				during(time.Duration(rnd.IntN(2000)) * time.Millisecond)
+				time.Sleep(time.Duration(rnd.IntN(2000)) * time.Millisecond)
 				m.disturb(rnd, nodes)
 			}
 		}, func() {})
@@ -281,7 +281,7 @@ func TestStreamStormOverBadStores(t *testing.T) {
 		m.stores.SetTrouble(faults.Storm())
 		s.run(rnd, func() {
 			for range 10 {
-				during(time.Duration(rnd.Int64N(int64(4 * time.Second))))
+				time.Sleep(time.Duration(rnd.Int64N(int64(4 * time.Second))))
 				m.disturb(rnd)
 			}
 		}, m.calm)

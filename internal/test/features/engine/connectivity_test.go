@@ -1,7 +1,6 @@
 package engine_test
 
 import (
-	"bytes"
 	"context"
 	"crypto/ecdsa"
 	"crypto/elliptic"
@@ -25,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -84,23 +84,9 @@ func (a *authority) config(until time.Time, trusts *authority, clients tls.Clien
 	}
 }
 
-// logBuffer is a buffer for logs that tests can read while nodes write.
-type logBuffer struct {
-	mu sync.Mutex
-	b  bytes.Buffer
-}
-
-func (l *logBuffer) Write(p []byte) (int, error) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.b.Write(p)
-}
-
-// lines returns the lines that contain all of the texts.
-func (l *logBuffer) lines(texts ...string) (found []string) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for line := range strings.Lines(l.b.String()) {
+// linesWith returns the lines of a log that contain all of the texts.
+func linesWith(log *harness.Log, texts ...string) (found []string) {
+	for line := range strings.Lines(log.String()) {
 		if !slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(line, text) }) {
 			found = append(found, line)
 		}
@@ -134,7 +120,7 @@ func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
 			records := memstate.New()
 			t.Cleanup(func() { meta.Close(); records.Close() })
 			s := newStage()
-			log := new(logBuffer)
+			log := new(harness.Log)
 			start := func(config *tls.Config, opts ...cajun.Option) *cajun.Node {
 				t.Helper()
 				if c.clients == tls.NoClientCert {
@@ -189,7 +175,7 @@ func TestNodeWithBadCertificateGetsNoActors(t *testing.T) {
 				t.Errorf("a node with a good certificate is not ready: %v", err)
 			}
 			for _, node := range []string{"node=a", "node=b"} {
-				if got := log.lines("level=WARN", node, "cannot connect", "peer="+bad.ID(), c.reason); len(got) != 1 {
+				if got := linesWith(log, "level=WARN", node, "cannot connect", "peer="+bad.ID(), c.reason); len(got) != 1 {
 					t.Errorf("%s: the warning was logged %d times, want once: %s", node, len(got), got)
 				}
 			}
@@ -212,7 +198,7 @@ func TestFirstNodeWithBadCertificate(t *testing.T) {
 	start := func(a *authority, opts ...cajun.Option) *cajun.Node {
 		t.Helper()
 		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(meta), cajun.WithState(records), cajun.WithCallTimeout(time.Minute),
-			cajun.WithTLS(a.config(valid, a, tls.RequireAndVerifyClientCert)), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+			cajun.WithTLS(a.config(valid, a, tls.RequireAndVerifyClientCert)), harness.Quiet())...)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -285,7 +271,7 @@ func TestErrorsNameRefusedCertificate(t *testing.T) {
 	good := newAuthority(t, "good")
 	other := newAuthority(t, "other")
 	meta := memmeta.New()
-	log := new(logBuffer)
+	log := new(harness.Log)
 	s := newStage()
 	valid := time.Now().Add(time.Hour)
 	t.Cleanup(func() { meta.Close() })
@@ -314,7 +300,7 @@ func TestErrorsNameRefusedCertificate(t *testing.T) {
 		t.Error("no error mentions the refused certificate")
 	}
 	// The first attempts may end without the reason.
-	if got := log.lines("cannot connect", "peer="+host.ID()); len(got) == 0 || len(got) > 2 {
+	if got := linesWith(log, "cannot connect", "peer="+host.ID()); len(got) == 0 || len(got) > 2 {
 		t.Errorf("the warning was logged %d times, want once or twice: %s", len(got), got)
 	}
 }
@@ -325,7 +311,7 @@ func TestNetworkFaults(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	t.Parallel()
 	const nodes, actors = 4, 16
-	others := func(w *world, n int, f func(other int)) {
+	others := func(w *probes, n int, f func(other int)) {
 		for i := range nodes {
 			if i != n {
 				f(i)
@@ -333,23 +319,23 @@ func TestNetworkFaults(t *testing.T) {
 		}
 	}
 	for name, c := range map[string]struct {
-		fault func(w *world, n int)
+		fault func(w *probes, n int)
 		// keeps is true if the node keeps its shards and stays ready.
 		keeps bool
 		gap   time.Duration
 	}{
-		"cut off":                 {func(w *world, n int) { others(w, n, func(i int) { w.Partition(n, i) }) }, false, 6 * time.Second},
-		"loses what it sends":     {func(w *world, n int) { others(w, n, func(i int) { w.Lose(n, i) }) }, false, 6 * time.Second},
-		"gets nothing":            {func(w *world, n int) { others(w, n, func(i int) { w.Lose(i, n) }) }, false, 6 * time.Second},
-		"refuses connections":     {func(w *world, n int) { others(w, n, func(i int) { w.Refuse(i, n) }) }, false, 3 * time.Second},
-		"its dials are refused":   {func(w *world, n int) { others(w, n, func(i int) { w.Refuse(n, i) }) }, true, time.Second},
-		"one link refuses":        {func(w *world, n int) { w.Refuse(n, (n+1)%nodes) }, true, time.Second},
-		"refuses only one caller": {func(w *world, n int) { w.Refuse((n+1)%nodes, n) }, true, time.Second},
+		"cut off":                 {func(w *probes, n int) { others(w, n, func(i int) { w.Partition(n, i) }) }, false, 6 * time.Second},
+		"loses what it sends":     {func(w *probes, n int) { others(w, n, func(i int) { w.Lose(n, i) }) }, false, 6 * time.Second},
+		"gets nothing":            {func(w *probes, n int) { others(w, n, func(i int) { w.Lose(i, n) }) }, false, 6 * time.Second},
+		"refuses connections":     {func(w *probes, n int) { others(w, n, func(i int) { w.Refuse(i, n) }) }, false, 3 * time.Second},
+		"its dials are refused":   {func(w *probes, n int) { others(w, n, func(i int) { w.Refuse(n, i) }) }, true, time.Second},
+		"one link refuses":        {func(w *probes, n int) { w.Refuse(n, (n+1)%nodes) }, true, time.Second},
+		"refuses only one caller": {func(w *probes, n int) { w.Refuse((n+1)%nodes, n) }, true, time.Second},
 	} {
 		for _, n := range []int{0, 2} { // node 0 is the leader
 			t.Run(fmt.Sprintf("%s/node %d", name, n), func(t *testing.T) {
 				bubble.Test(t, func(t *testing.T) {
-					w := newWorld(t, nodes, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+					w := startProbes(t, nodes, harness.Quiet())
 					caller := w.Node((n + 1) % nodes)
 					call := func(key int) error {
 						_, err := probev1cajun.NewEchoPid(caller, fmt.Sprint(key)).EchoSure(t.Context(), &probev1.EchoRequest{})
@@ -360,14 +346,14 @@ func TestNetworkFaults(t *testing.T) {
 							t.Fatal(err)
 						}
 					}
-					during(balanceTime)
+					time.Sleep(balanceTime)
 					c.fault(w, n)
 					var all sync.WaitGroup
 					var mu sync.Mutex
 					longest := time.Duration(0)
 					for key := range actors {
 						all.Go(func() {
-							for end := time.Now().Add(15 * time.Second); time.Now().Before(end); during(100 * time.Millisecond) {
+							for end := time.Now().Add(15 * time.Second); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
 								began := time.Now()
 								if err := call(key); err != nil {
 									t.Errorf("the call of key %d failed after %v: %v", key, time.Since(began), err)
@@ -383,14 +369,14 @@ func TestNetworkFaults(t *testing.T) {
 					if longest > c.gap {
 						t.Errorf("the longest time without a reply is %v, want at most %v", longest, c.gap)
 					}
-					during(2 * time.Minute) // faults that do not break connections are noticed later
+					time.Sleep(2 * time.Minute) // faults that do not break connections are noticed later
 					for i := range nodes {
 						if err := w.Node(i).Ready(); (err == nil) != (c.keeps || i != n) {
 							t.Errorf("node %d: Ready returned %v during the fault", i, err)
 						}
 					}
 					w.Heal()
-					during(time.Minute)
+					time.Sleep(time.Minute)
 					for i := range nodes {
 						if err := w.Node(i).Ready(); err != nil {
 							t.Errorf("node %d: Ready returned %v after the fault", i, err)

@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -20,7 +20,7 @@ type payment struct {
 }
 
 // pays makes handlers with the script "pay" take some time, and return early if their context ends.
-func (w *world) pays(d time.Duration) payment {
+func (w *probes) pays(d time.Duration) payment {
 	p := payment{make(chan struct{}, 100), make(chan error, 100)}
 	w.on("pay", func(ctx context.Context, _ *cajun.Self) error {
 		p.entered <- struct{}{}
@@ -51,10 +51,9 @@ func TestSenderLeavesDuringHandler(t *testing.T) {
 		"drain of both": {0, drain},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				wire := newTap()
-				w := newWorld(t, 3, cajun.WithTransport(wire))
+				w := startProbes(t, 3, cajun.WithTransport(wire))
 				p := w.pays(3 * time.Second)
 				target := w.counterOn(2, test.receiver, "target")
 				w.sendPayment(t, w.counterOn(2, 0, "sender"), target)
@@ -71,7 +70,7 @@ func TestSenderLeavesDuringHandler(t *testing.T) {
 				if err := receive(t, "the end of the handler", p.ended); err != nil {
 					t.Errorf("the handler was cancelled: %v", err)
 				}
-				during(time.Minute)
+				time.Sleep(time.Minute)
 				wantSum(t, target, 1, 1)
 				if len(p.entered) > 0 {
 					t.Errorf("the handler ran %d more times", len(p.entered))
@@ -82,7 +81,7 @@ func TestSenderLeavesDuringHandler(t *testing.T) {
 }
 
 // sendPayment makes sender send a stored message, which pays handles.
-func (w *world) sendPayment(t *testing.T, sender, target probev1cajun.CounterPid) {
+func (w *probes) sendPayment(t *testing.T, sender, target probev1cajun.CounterPid) {
 	t.Helper()
 	w.on("send", func(ctx context.Context, self *cajun.Self) error {
 		return counterFrom(self, key(target)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "pay"})
@@ -95,7 +94,7 @@ func (w *world) sendPayment(t *testing.T, sender, target probev1cajun.CounterPid
 // TestMessageThatWaitsGetsItsWholeTime checks that the time in which a message waits for its actor does not shorten the
 // time of its handler, which is 10 seconds.
 func TestMessageThatWaitsGetsItsWholeTime(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		p := w.pays(8 * time.Second)
 		target := w.counterOn(0, owner, "target")
 		door := w.hold("busy")
@@ -104,13 +103,13 @@ func TestMessageThatWaitsGetsItsWholeTime(t *testing.T) {
 		})
 		receive(t, "the first handler", door.entered)
 		w.sendPayment(t, w.counterOn(0, 0, "sender"), target)
-		during(7 * time.Second)
+		time.Sleep(7 * time.Second)
 		door.release()
 		<-busy
 		if err := receive(t, "the end of the handler", p.ended); err != nil {
 			t.Errorf("the handler was cancelled: %v", err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		wantSum(t, target, 1, 2)
 	})
 }
@@ -129,9 +128,8 @@ func TestHandlersEndBeforeTheirNode(t *testing.T) {
 		"longer than half the grace": {handler: 4 * time.Second, grace: 6 * time.Second},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 2)
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 2)
 				p := w.pays(test.handler)
 				target := w.counterOn(0, 1, "target")
 				call := async(func() (*probev1.AddReply, error) {
@@ -160,9 +158,8 @@ func TestHandlersEndBeforeTheirNode(t *testing.T) {
 
 // TestStuckHandlerDelaysDrain checks that a node gives up a handler that ignores the end of its context.
 func TestStuckHandlerDelaysDrain(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		target := w.counterOn(0, 1, "target")
 		door := w.hold("stuck")
 		ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)

@@ -20,7 +20,7 @@ import (
 
 func TestInvalidRequestIsRefusedEverywhere(t *testing.T) {
 	t.Parallel()
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		ctx := testContext(t)
 		for owner := range 2 {
 			echo := w.echoOn(0, owner, "e")
@@ -67,7 +67,7 @@ func wantSameReply[M proto.Message](t *testing.T, request M) {
 	t.Helper()
 	kind := &cajun.Kind{Name: "probe.v1.Mirror", Delivery: guarantee.AtMostOnce, Shards: 1}
 	method := cajun.NewMethod[M, M](kind, "Reflect", cajun.MethodOptions{})
-	w := newWorld(t, 1, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+	w := startProbes(t, 1, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 		cajun.Handle(method, func(_ *cajun.Self, _ context.Context, m M) (M, error) { return m, nil })))
 
 	reply, err := method.Call(t.Context(), cajun.NewPid(w.Node(0), kind, "a"), request)

@@ -12,7 +12,7 @@ import (
 )
 
 // deadLetters lists the dead letters of the counters.
-func (w *world) deadLetters(t testing.TB) (list []cajun.DeadLetter) {
+func (w *probes) deadLetters(t testing.TB) (list []cajun.DeadLetter) {
 	t.Helper()
 	for l, err := range w.Node(0).DeadLetters(testContext(t), probev1cajun.CounterKind) {
 		if err != nil {
@@ -24,8 +24,8 @@ func (w *world) deadLetters(t testing.TB) (list []cajun.DeadLetter) {
 }
 
 // sentBy lists the ways to send a message that may become a dead letter.
-var sentBy = map[string]func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest){
-	"handler": func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
+var sentBy = map[string]func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest){
+	"handler": func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, key(target)).NoteSure(ctx, r)
 		})
@@ -33,12 +33,12 @@ var sentBy = map[string]func(t *testing.T, w *world, sender, target probev1cajun
 			t.Fatal(err)
 		}
 	},
-	"outside": func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
+	"outside": func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
 		if err := target.NoteSure(testContext(t), r); err != nil {
 			t.Fatal(err)
 		}
 	},
-	"itself": func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
+	"itself": func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, self.Key()).NoteSure(ctx, r)
 		})
@@ -46,7 +46,7 @@ var sentBy = map[string]func(t *testing.T, w *world, sender, target probev1cajun
 			t.Fatal(err)
 		}
 	},
-	"timer": func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
+	"timer": func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
 		if err := cajun.Schedule(testContext(t), target.NoteSure, r, cajun.Timer{Name: "t", After: time.Millisecond}); err != nil {
 			t.Fatal(err)
 		}
@@ -59,7 +59,7 @@ var sentBy = map[string]func(t *testing.T, w *world, sender, target probev1cajun
 func TestDeadLetters(t *testing.T) {
 	for name, send := range sentBy {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				sender := w.counterOn(0, 1+owner, "sender")
 				target := w.counterOn(0, 2-owner, "target")
@@ -97,7 +97,7 @@ func TestDeadLetters(t *testing.T) {
 				if err := w.Node(0).Resend(ctx, l); err != nil {
 					t.Fatal(err)
 				}
-				during(time.Minute)
+				time.Sleep(time.Minute)
 				w.sumOf(t, target, 11)
 			})
 		})
@@ -106,7 +106,7 @@ func TestDeadLetters(t *testing.T) {
 
 // TestDiscardDeadLetter checks that a discarded dead letter is deleted.
 func TestDiscardDeadLetter(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		target := w.counterOn(0, owner, "target")
 		w.on("poison", func(context.Context, *cajun.Self) error { return errRehearsed })
@@ -126,7 +126,7 @@ func TestDiscardDeadLetter(t *testing.T) {
 // TestFailedTimerCallBecomesDeadLetter checks that a failed call of a periodic timer becomes a dead letter, and that
 // the timer continues.
 func TestFailedTimerCallBecomesDeadLetter(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		target := w.counterOn(0, owner, "target")
 		refuse := true
 		w.on("poison", func(context.Context, *cajun.Self) error {
@@ -138,12 +138,12 @@ func TestFailedTimerCallBecomesDeadLetter(t *testing.T) {
 		if err := cajun.Schedule(testContext(t), target.NoteSure, &probev1.AddRequest{Amount: 1, Script: "poison"}, cajun.Timer{Name: "t", Every: time.Minute}); err != nil {
 			t.Fatal(err)
 		}
-		during(30 * time.Second)
+		time.Sleep(30 * time.Second)
 		refuse = false
 		if n := len(w.deadLetters(t)); n != 1 {
 			t.Fatalf("%d dead letters after a failed call of the timer, want 1", n)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, target, 1)
 	})
 }
@@ -151,7 +151,7 @@ func TestFailedTimerCallBecomesDeadLetter(t *testing.T) {
 // TestEndlessMessageLoopBecomesDeadLetter checks that two actors cannot send a message back and forth forever. After
 // 100 steps the message becomes a dead letter.
 func TestEndlessMessageLoopBecomesDeadLetter(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 0, "b")

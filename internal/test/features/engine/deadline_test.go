@@ -12,9 +12,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -22,7 +22,7 @@ import (
 // caller, the method or the node.
 func TestDeadlines(t *testing.T) {
 	const late = 2 * time.Millisecond // the pause between two scans for timeouts
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		g := w.hold("hold")
 		req := &probev1.EchoRequest{Text: "hold"}
 		for _, c := range []struct {
@@ -60,7 +60,7 @@ func TestDeadlines(t *testing.T) {
 
 // TestTimeoutDoesNotLeak checks that a later, slower call does not get the deadline of an earlier call.
 func TestTimeoutDoesNotLeak(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		w.on("slow", func(ctx context.Context, _ *cajun.Self) error {
 			if d, ok := ctx.Deadline(); !ok || time.Until(d) < 10*time.Second {
 				return errors.New("the context has the deadline of an earlier call")
@@ -90,7 +90,7 @@ func TestTimeoutDoesNotLeak(t *testing.T) {
 // TestHandlerContextEndsWithCaller checks that the context of a handler ends when its caller gives up, with the same
 // error.
 func TestHandlerContextEndsWithCaller(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		entered := make(chan struct{}, 10)
 		saw := make(chan error, 10)
 		w.on("wait", func(ctx context.Context, _ *cajun.Self) error {
@@ -136,7 +136,7 @@ func TestHandlerContextEndsWithCaller(t *testing.T) {
 // TestCancelAfterResend cancels a call that the node has retried in the meantime. The context of the handler must
 // end.
 func TestCancelAfterResend(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		entered := make(chan struct{}, 10)
 		left := make(chan struct{}, 10)
 		w.on("wait", func(ctx context.Context, _ *cajun.Self) error {
@@ -164,7 +164,7 @@ func TestCancelAfterResend(t *testing.T) {
 
 // TestCanceledCallsInMailboxDoNotRun checks that a waiting call does not run after its caller has given up.
 func TestCanceledCallsInMailboxDoNotRun(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		g := w.hold("hold")
 		pid := w.echoOn(0, owner, "a")
 		first := async(func() (*probev1.EchoReply, error) { return pid.Echo(t.Context(), &probev1.EchoRequest{Text: "hold"}) })
@@ -196,10 +196,9 @@ func TestCanceledCallsInMailboxDoNotRun(t *testing.T) {
 
 // TestExpiredCallsAreNotSent checks that a call whose deadline has passed is not sent to another node.
 func TestExpiredCallsAreNotSent(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		wire := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(wire))
+		w := startProbes(t, 2, cajun.WithTransport(wire))
 		pid := w.echoOn(0, 1, "a")
 		wire.watch(func(_ string, f link.Frame) bool {
 			if f.Request != nil && f.Request.Method != "" {
@@ -218,7 +217,7 @@ func TestExpiredCallsAreNotSent(t *testing.T) {
 // TestDeadlineEndsDeadlock checks that the deadline ends two AT_MOST_ONCE calls whose handlers wait for each other. It comes
 // before the error of the deadlock, see TestDeadlockWithoutTransactions.
 func TestDeadlineEndsDeadlock(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		alice := w.echoOn(0, 0, "alice")
 		bob := w.echoOn(0, owner, "bob")
 		var both = make(chan struct{}, 2)

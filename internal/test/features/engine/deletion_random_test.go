@@ -11,9 +11,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
 )
@@ -22,9 +22,8 @@ import (
 // repeated, and nodes are killed. An account that is deleted first gives its money to the safe, in the same
 // transaction. So the sum of all accounts shows each effect that was lost or doubled.
 func TestRandomDeletions(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 3)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 3)
 		random := seed.For(t)
 		keys := []string{"a", "b", "c", "d"}
 		const safe = "safe"
@@ -95,12 +94,11 @@ func TestRandomDeletions(t *testing.T) {
 		}
 		for i := range 4 {
 			time.Sleep(time.Duration(1000+random.IntN(1000)) * time.Millisecond)
-			w.Kill(1 + i%2)
-			w.Restart(1 + i%2)
+			w.Crash(1 + i%2)
 		}
 		all.Wait()
 		w.Faults(link.Faults{})
-		during(5 * time.Minute) // until all messages are handled
+		time.Sleep(5 * time.Minute) // until all messages are handled
 		sum := int64(0)
 		for _, key := range append(keys, safe) {
 			r, err := probev1cajun.NewCounterPid(w.Node(0), key).Get(t.Context(), &probev1.GetRequest{})

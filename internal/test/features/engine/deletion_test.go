@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	framework "github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -23,9 +24,9 @@ import (
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-// deletions is a world whose handlers know the script "delete", and whose store the test can read.
+// deletions is a cluster whose handlers know the script "delete", and whose store the test can read.
 type deletions struct {
-	*world
+	*probes
 	store state.Store
 }
 
@@ -34,10 +35,9 @@ func withDeletions(t *testing.T, f func(t *testing.T, w deletions, owner int)) {
 	t.Parallel()
 	for owner, name := range ownersOf(t) {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := memstate.New()
-				w := deletions{newWorld(t, 3, cajun.WithState(store)), store}
+				w := deletions{startProbes(t, 3, cajun.WithState(store)), store}
 				w.on("delete", func(ctx context.Context, self *cajun.Self) error { return self.Delete(ctx) })
 				f(t, w, owner)
 			})
@@ -140,7 +140,7 @@ func TestDelete(t *testing.T) {
 			if hooks := w.hooksOf(key(a)); hooks != "-+" {
 				t.Errorf("the hooks of the actor ran in the order %q, want a new instance", hooks)
 			}
-			during(10 * time.Minute)
+			time.Sleep(10 * time.Minute)
 			w.sumOf(t, a, 10)
 			if _, err := call(ctx, &probev1.AddRequest{Script: "delete"}); err != nil {
 				t.Fatal(err)
@@ -194,7 +194,7 @@ func TestDeleteIsUndone(t *testing.T) {
 		_, err = b.AddOnce(ctx, &probev1.AddRequest{Script: "delete a, call it, then no"})
 		wantOutcome(t, err, guarantee.Answered, errRehearsed.Error())
 		w.sumOf(t, a, 5)
-		during(2 * time.Hour)
+		time.Sleep(2 * time.Hour)
 		w.sumOf(t, a, 105) // the timer was not deleted
 		if _, err = b.AddOnce(ctx, &probev1.AddRequest{Script: "delete a, call it"}); err != nil {
 			t.Fatal(err)
@@ -215,11 +215,11 @@ func TestDeleteInBatch(t *testing.T) {
 		deleted := async(func() (*probev1.AddReply, error) {
 			return a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1, Script: "delete"})
 		})
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		last := async(func() (*probev1.AddReply, error) {
 			return a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 2})
 		})
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		gate.release()
 		for i, c := range []<-chan answer[*probev1.AddReply]{first, deleted, last} {
 			if r := receive(t, "a reply", c); r.err != nil || r.value.GetSum() != []int64{5, 6, 2}[i] {
@@ -238,7 +238,7 @@ func TestDeleteInBatch(t *testing.T) {
 
 // TestDeleteOutsideOfHandler calls Delete with contexts that do not belong to a handler of the actor.
 func TestDeleteOutsideOfHandler(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	a := w.counterOn(0, 0, "a")
 	w.on("other context", func(_ context.Context, self *cajun.Self) error { return self.Delete(t.Context()) })
 	_, err := a.Add(testContext(t), &probev1.AddRequest{Script: "other context"})
@@ -254,11 +254,10 @@ func overDays(t *testing.T, f func(t *testing.T, w deletions), opts ...cajun.Opt
 	if bubble.RaceDetector {
 		t.Skip("this test lasts for a day of fake time: it runs without -race")
 	}
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := memstate.New()
 		opts = append(opts, cajun.WithState(store), cajun.WithLeaseTTL(time.Hour))
-		w := deletions{newWorld(t, 2, opts...), store}
+		w := deletions{startProbes(t, 2, opts...), store}
 		w.on("delete", func(ctx context.Context, self *cajun.Self) error { return self.Delete(ctx) })
 		f(t, w)
 	})
@@ -366,7 +365,7 @@ func TestDaysOldTransactionIsNotStored(t *testing.T) {
 			runs++
 			if runs == 1 {
 				close(read)
-				during(guarantee.MaxCallTime + time.Hour)
+				time.Sleep(guarantee.MaxCallTime + time.Hour)
 			}
 			return counterFrom(self, self.Key()).NoteOnce(ctx, &probev1.AddRequest{Amount: r.GetSum()})
 		})
@@ -410,7 +409,7 @@ func TestDaysOfRepeatsAfterDeletion(t *testing.T) {
 				defer cancel()
 				return a.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "delete"})
 			})
-			during(end)
+			time.Sleep(end)
 			lost.Store(false)
 			r := <-done
 			if took := time.Since(began); end > guarantee.MaxCallTime {
@@ -431,10 +430,9 @@ func TestDaysOfRepeatsAfterDeletion(t *testing.T) {
 // TestLateMessageOfFormerMember delivers a message that a node has sent before it left the cluster. The receiver may
 // have handled the message before it was removed, so it must not run.
 func TestLateMessageOfFormerMember(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		wire := newTap()
-		w := newWorld(t, 3, cajun.WithTransport(wire))
+		w := startProbes(t, 3, cajun.WithTransport(wire))
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 0, "b")
 		var late *framework.Request
@@ -457,11 +455,11 @@ func TestLateMessageOfFormerMember(t *testing.T) {
 		if _, err := b.Add(t.Context(), &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Second)
+		time.Sleep(time.Second)
 		for sum, from := range []string{"former", w.Node(2).ID()} {
 			again := *late
 			wire.inject(w.Node(1).ID(), from, framework.Frame{Request: &again})
-			during(time.Second)
+			time.Sleep(time.Second)
 			if r, err := a.Get(t.Context(), &probev1.GetRequest{}); err != nil || r.GetSum() != int64(7*sum) {
 				t.Errorf("after a message from the node %s, the sum is %v, %v", from, r, err)
 			}
@@ -486,9 +484,9 @@ func TestDeleteByOperator(t *testing.T) {
 		deleted := async(func() (*adminv1.DeleteActorResponse, error) {
 			return extend.Engine(w.Node(0)).Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: probev1cajun.CounterKind, Key: key(a)})
 		})
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		last := async(func() (*probev1.AddReply, error) { return a.AddOnce(ctx, &probev1.AddRequest{Amount: 2}) })
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		gate.release()
 		if r := receive(t, "the deletion", deleted); r.err != nil {
 			t.Fatal(r.err)
@@ -498,7 +496,7 @@ func TestDeleteByOperator(t *testing.T) {
 				t.Errorf("call %d: %v, %v", i, r.value, r.err)
 			}
 		}
-		during(time.Hour)
+		time.Sleep(time.Hour)
 		w.sumOf(t, a, 2)
 		if found := w.traces(t, key(a)); count(found, "row \"t/") > 0 {
 			t.Errorf("the store still has %q", found)

@@ -3,7 +3,6 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -26,6 +25,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -41,7 +41,7 @@ func optionsText(m *schema.Method) string {
 }
 
 // doors runs a test with calls by descriptor twice: through a node that hosts the kinds, and through a client.
-func (w *world) doors(t *testing.T, f func(t *testing.T, from *cajun.Node)) {
+func (w *probes) doors(t *testing.T, f func(t *testing.T, from *cajun.Node)) {
 	t.Run("hosted here", func(t *testing.T) { f(t, w.Node(0)) })
 	t.Run("hosted elsewhere", func(t *testing.T) { f(t, w.Client()) })
 }
@@ -89,7 +89,7 @@ func read[M proto.Message](t *testing.T, reply proto.Message, into M) M {
 // TestCallByDescriptor checks calls and one-way calls of a kind that is known only by its descriptor.
 func TestCallByDescriptor(t *testing.T) {
 	neutral.Except(t, neutral.Outbound) // interceptors get decoded messages
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		for _, binary := range []bool{true, false} {
 			m := dynamic(t, from, probev1cajun.EchoKind, "Echo")
@@ -117,7 +117,7 @@ func TestCallByDescriptor(t *testing.T) {
 // not host. It decodes JSON.
 func TestForeignBinaryRequestsAreNotDecoded(t *testing.T) {
 	neutral.Except(t, neutral.Outbound) // interceptors get decoded messages
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	m := dynamic(t, w.Client(), probev1cajun.EchoKind, "Echo")
 	if _, empty := m.NewRequest(true).(*emptypb.Empty); !empty {
 		t.Errorf("a binary request is decoded into a %T", m.NewRequest(true))
@@ -138,7 +138,7 @@ func TestForeignBinaryRequestsAreNotDecoded(t *testing.T) {
 // TestKeyFieldByDescriptor checks that requests with and without the key of the actor work, and that a wrong key is
 // refused.
 func TestKeyFieldByDescriptor(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		for method, c := range map[string]struct {
 			key        string
@@ -179,7 +179,7 @@ func TestKeyFieldByDescriptor(t *testing.T) {
 // TestDescriptorsMatchGeneratedCode checks that a descriptor and the generated code describe the same methods and
 // options.
 func TestDescriptorsMatchGeneratedCode(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	for _, kind := range []string{probev1cajun.CounterKind, probev1cajun.EchoKind} {
 		here, err := extend.Engine(w.Node(0)).Kind(testContext(t), kind)
 		if err != nil {
@@ -207,7 +207,7 @@ func TestDescriptorsMatchGeneratedCode(t *testing.T) {
 // TestKindsAreKnownWhileHosted checks that a client knows a kind until its last host has left, and caches its
 // descriptor.
 func TestKindsAreKnownWhileHosted(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	client := w.Client()
 	first, err := extend.Engine(client).Kind(testContext(t), probev1cajun.EchoKind)
 	if err != nil {
@@ -243,7 +243,7 @@ func TestKindsAreKnownWhileHosted(t *testing.T) {
 // TestStoredRepliesAreMarkedAsReplayed checks the field Replayed of replies to repeated calls with an idempotency
 // key.
 func TestStoredRepliesAreMarkedAsReplayed(t *testing.T) {
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		m := dynamic(t, from, probev1cajun.CounterKind, "AddOnce")
 		call := func(amount int64, script string) (schema.Reply, error) {
@@ -277,7 +277,7 @@ func TestStoredRepliesAreMarkedAsReplayed(t *testing.T) {
 // TestConcurrentRepeatIsReplayed makes a call while a call with the same idempotency key runs. It gets the reply of
 // that run.
 func TestConcurrentRepeatIsReplayed(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	gate := w.hold("wait")
 	m := dynamic(t, w.Client(), probev1cajun.CounterKind, "AddOnce")
 	replies := make(chan schema.Reply, 2)
@@ -306,7 +306,7 @@ func TestConcurrentRepeatIsReplayed(t *testing.T) {
 // not host the kind.
 func TestInterceptorsGetDecodedMessages(t *testing.T) {
 	saw := make(chan string, 1)
-	c := neutral.Start(t, 0)
+	c := harness.Start(t, 0)
 	i := c.Add(cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 			saw <- string(req.ProtoReflect().Descriptor().FullName())
@@ -352,7 +352,7 @@ func TestKindsStayKnownWhileStoreFails(t *testing.T) {
 	defer store.Close()
 	records := memstate.New()
 	start := func(s metadata.Store, opts ...cajun.Option) *cajun.Node {
-		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(s), cajun.WithState(records), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+		n, err := cajun.Start(testContext(t), append(opts, cajun.WithMetadata(s), cajun.WithState(records), cajun.WithTransport(network.Transport()), harness.Quiet())...)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -395,7 +395,7 @@ func TestHangingStoreDelaysFirstCallOnce(t *testing.T) {
 		defer store.Close()
 		records := memstate.New()
 		start := func(s metadata.Store, opts ...cajun.Option) *cajun.Node {
-			n, err := cajun.Start(t.Context(), append(opts, cajun.WithMetadata(s), cajun.WithState(records), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))...)
+			n, err := cajun.Start(t.Context(), append(opts, cajun.WithMetadata(s), cajun.WithState(records), cajun.WithTransport(network.Transport()), harness.Quiet())...)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -449,7 +449,7 @@ func (g *generation) withSchema(t *testing.T) *generation {
 func TestOlderNodesHideNoMethods(t *testing.T) {
 	older := newGeneration("generation.v1.Grown", nil).withSchema(t)
 	newer := newGeneration("generation.v1.Grown", nil, "More").withSchema(t)
-	c := neutral.Start(t, 0)
+	c := harness.Start(t, 0)
 	client := c.Node(c.Add(cajun.WithClientOnly()))
 	knows := func() bool {
 		kind, err := extend.Engine(client).Kind(testContext(t), "generation.v1.Grown")

@@ -15,15 +15,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestFullMailbox checks that a full mailbox refuses calls at once. The kind has a mailbox for four waiting calls.
 func TestFullMailbox(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		g := w.hold("hold")
 		pid := w.echoOn(0, owner, "a")
 		var calls []<-chan answer[*probev1.EchoReply]
@@ -58,7 +57,7 @@ func TestFullMailbox(t *testing.T) {
 // TestPanics checks calls whose handlers panic or end their goroutine. The call fails, its changes are undone, and
 // other calls succeed.
 func TestPanics(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		w.on("panic", func(context.Context, *cajun.Self) error { panic("ouch") })
 		w.on("goexit", func(context.Context, *cajun.Self) error { runtime.Goexit(); return nil })
 		ctx := testContext(t)
@@ -107,7 +106,7 @@ func TestPanics(t *testing.T) {
 // TestNilReply checks that a call fails if its handler returns nil without an error, and that the change of the
 // handler is undone.
 func TestNilReply(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		pid := w.counterOn(0, owner, "a")
 		for range 2 {
@@ -146,8 +145,7 @@ func TestFailingHooks(t *testing.T) {
 	for name, way := range ways {
 		for _, where := range []string{"spawn", "OnActivate", "OnPassivate"} {
 			t.Run(where+"/"+name, func(t *testing.T) {
-				t.Parallel()
-				bubble.Test(t, func(t *testing.T) {
+				harness.FakeTime(t, func(t *testing.T) {
 					s := newStage()
 					broken := map[string]bool{where: true}
 					try := func(place string) error {
@@ -156,7 +154,7 @@ func TestFailingHooks(t *testing.T) {
 						}
 						return nil
 					}
-					c := neutral.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
+					c := harness.Start(t, 1, probev1cajun.HostEcho(func(self *cajun.Self) (*fragile, error) {
 						f := &fragile{echo: &echo{stage: s, self: self}}
 						f.onActivate = func() error { return try("OnActivate") }
 						f.onPassivate = func() error { return try("OnPassivate") }
@@ -191,7 +189,7 @@ func TestFailingHooks(t *testing.T) {
 // TestCallCyclesAreRefused checks that a call is refused if its target already waits for this call. The error lists
 // the actors of the cycle.
 func TestCallCyclesAreRefused(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.echoOn(0, owner, "a")
 		b := w.echoOn(0, 1-owner, "b")
@@ -233,7 +231,7 @@ func TestCallCyclesAreRefused(t *testing.T) {
 // TestDepthOfNestedCalls checks that a chain of nested calls is refused after 32 calls.
 func TestDepthOfNestedCalls(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	w.on("deeper", func(ctx context.Context, self *cajun.Self) error {
 		_, err := probev1cajun.NewEchoPid(self, self.Key()+"x").Echo(ctx, &probev1.EchoRequest{Text: "deeper"})
 		return err
@@ -248,7 +246,7 @@ func TestDepthOfNestedCalls(t *testing.T) {
 // TestContextEndsWithItsTurn checks that a handler's context ends with the turn, and that later calls with this
 // context are refused.
 func TestContextEndsWithItsTurn(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		kept := make(chan context.Context, 1)
 		w.on("keep", func(ctx context.Context, _ *cajun.Self) error { kept <- ctx; return nil })
 		pid := w.echoOn(0, owner, "a")
@@ -276,7 +274,7 @@ func TestContextEndsWithItsTurn(t *testing.T) {
 
 // TestHandlerErrors checks that code, message and details of a handler's error reach the caller.
 func TestHandlerErrors(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		detail, err := connectproto.NewErrorDetail(&probev1.EchoRequest{Text: "the detail"})
 		if err != nil {
 			t.Fatal(err)

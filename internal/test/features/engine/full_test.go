@@ -11,8 +11,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -42,10 +42,9 @@ func TestFullStore(t *testing.T) {
 	t.Parallel()
 	for owner, name := range []string{"local", "remote"} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := new(fullStore)
-				w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+				w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 				pid := w.counterOn(0, owner, "a")
 				ctx := testContext(t)
 				if _, err := pid.AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {

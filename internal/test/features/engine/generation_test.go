@@ -10,9 +10,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -55,8 +54,7 @@ func (g *generation) pid(from cajun.Caller, key string) cajun.Pid {
 // TestNewMethodsRunOnUpgradedNodes upgrades a cluster while a client calls a method that only the new version has.
 // The call is never sent to a node of the old version.
 func TestNewMethodsRunOnUpgradedNodes(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, testNewMethodsRunOnUpgradedNodes)
+	harness.FakeTime(t, testNewMethodsRunOnUpgradedNodes)
 }
 
 func testNewMethodsRunOnUpgradedNodes(t *testing.T) {
@@ -65,7 +63,7 @@ func testNewMethodsRunOnUpgradedNodes(t *testing.T) {
 	newer := newGeneration("probe.v1.Grown", nil, "More")
 	wire := newTap()
 	var sent atomic.Int64
-	c := neutral.Start(t, 0, cajun.WithTransport(wire))
+	c := harness.Start(t, 0, cajun.WithTransport(wire))
 	old := []int{c.Add(older.host()), c.Add(older.host())}
 	from := c.Node(c.Add(cajun.WithClientOnly()))
 	olds := map[string]bool{c.Node(old[0]).ID(): true, c.Node(old[1]).ID(): true}
@@ -124,15 +122,14 @@ func testNewMethodsRunOnUpgradedNodes(t *testing.T) {
 // TestNewActorsStartWhereMethodExists calls actors that have no owner yet. Each of them must start on a node that has
 // the called method.
 func TestNewActorsStartWhereMethodExists(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, testNewActorsStartWhereMethodExists)
+	harness.FakeTime(t, testNewActorsStartWhereMethodExists)
 }
 
 func testNewActorsStartWhereMethodExists(t *testing.T) {
 	ctx := testContext(t)
 	older := newGeneration("probe.v1.Grown", nil)
 	newer := newGeneration("probe.v1.Grown", nil, "More")
-	c := neutral.Start(t, 0)
+	c := harness.Start(t, 0)
 	c.Add(older.host())
 	c.Add(newer.host())
 	for _, key := range []string{"a", "b", "c", "d", "e", "f", "g", "h"} {
@@ -152,7 +149,7 @@ func TestCallersWithNewKindName(t *testing.T) {
 	ctx := testContext(t)
 	older := newGeneration("probe.v0.Grown", nil)
 	newer := newGeneration("probe.v1.Grown", []string{"probe.v0.Grown"}, "More")
-	c := neutral.Start(t, 1, older.host())
+	c := harness.Start(t, 1, older.host())
 	r, err := newer.say.Call(ctx, newer.pid(c.Client(), "a"), new(probev1.EchoRequest))
 	if err != nil || r.GetText() != "said" {
 		t.Fatalf("the call with the new name returned %v, %v", r, err)

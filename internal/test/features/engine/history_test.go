@@ -218,7 +218,7 @@ func (h *history) perform(ctx context.Context, from cajun.Caller, p *program, r 
 	}
 	for i := range p.Calls {
 		c := &p.Calls[i]
-		during(c.Pause)
+		time.Sleep(c.Pause)
 		child, err := h.call(ctx, from, c)
 		if child != nil {
 			r.calls = append(r.calls, child)
@@ -227,7 +227,7 @@ func (h *history) perform(ctx context.Context, from cajun.Caller, p *program, r 
 			return fail(err)
 		}
 	}
-	during(p.Pause)
+	time.Sleep(p.Pause)
 	if p.Fails {
 		return fail(errRehearsed)
 	}

@@ -19,7 +19,7 @@ import (
 // turnsCampaign calls a few actors from many goroutines. The handlers call, send, panic, hang or passivate, and the
 // node loses its connections now and then.
 type turnsCampaign struct {
-	*world
+	*probes
 	client *cajun.Node
 	// running counts the present turns of each actor.
 	running sync.Map
@@ -31,8 +31,8 @@ const campaignActors = 12
 // all actors reply at the end.
 func TestTurnsCampaign(t *testing.T) {
 	seeds(t, func(t *testing.T, rnd *rand.Rand) {
-		w := newWorld(t, 1)
-		c := &turnsCampaign{world: w, client: w.Client()}
+		w := startProbes(t, 1)
+		c := &turnsCampaign{probes: w, client: w.Client()}
 		c.on("any", c.handle)
 		c.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, "receiver").NoteSure(ctx, &probev1.AddRequest{})
@@ -53,13 +53,13 @@ func TestTurnsCampaign(t *testing.T) {
 			})
 		}
 		for range 5 {
-			during(time.Duration(rnd.IntN(40)) * time.Millisecond)
+			time.Sleep(time.Duration(rnd.IntN(40)) * time.Millisecond)
 			w.Pause(0)
-			during(time.Duration(rnd.IntN(150)) * time.Millisecond)
+			time.Sleep(time.Duration(rnd.IntN(150)) * time.Millisecond)
 			w.Resume(0)
 		}
 		callers.Wait()
-		during(5 * time.Minute) // longer than all unfinished turns take
+		time.Sleep(5 * time.Minute) // longer than all unfinished turns take
 		for i := range campaignActors {
 			if _, err := c.echo(c.client, i).Echo(testContext(t), &probev1.EchoRequest{}); err != nil {
 				t.Errorf("actor %d does not reply after the campaign: %v", i, err)
@@ -81,7 +81,7 @@ func (c *turnsCampaign) handle(ctx context.Context, self *cajun.Self) (err error
 	n, _ := c.running.LoadOrStore(call.Kind+self.Key(), new(atomic.Int32))
 	turns := n.(*atomic.Int32)
 	if turns.Add(1) != 1 {
-		c.t.Errorf("%s/%s runs two turns at the same time", call.Kind, self.Key())
+		c.Errorf("%s/%s runs two turns at the same time", call.Kind, self.Key())
 	}
 	defer turns.Add(-1)
 	what, _ := strconv.Atoi(call.Header("what"))

@@ -24,8 +24,8 @@ type transfers struct {
 }
 
 // inlineTransfers runs a test after so many fast transfers that the payer runs the handler of the payee itself.
-func inlineTransfers(t *testing.T, f func(t *testing.T, w *world, tr *transfers)) {
-	inline(t, func(t *testing.T, w *world, _ probev1cajun.EchoPid) {
+func inlineTransfers(t *testing.T, f func(t *testing.T, w *probes, tr *transfers)) {
+	inline(t, func(t *testing.T, w *probes, _ probev1cajun.EchoPid) {
 		tr := &transfers{t: t, payer: probev1cajun.NewCounterPid(w.Node(0), "payer"), payee: probev1cajun.NewCounterPid(w.Node(0), "payee")}
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
 			ctx, cancel := tr.limit(ctx)
@@ -58,7 +58,7 @@ func (tr *transfers) prove() {
 		if err := tr.pay("", context.WithCancel); err != nil {
 			tr.t.Fatal(err)
 		}
-		during(time.Millisecond)
+		time.Sleep(time.Millisecond)
 	}
 
 	paid, err := tr.payer.Get(testContext(tr.t), &probev1.GetRequest{})
@@ -70,20 +70,20 @@ func (tr *transfers) prove() {
 
 // TestJoinedCallReturnsAtItsDeadline is TestCallReturnsAtItsDeadline for a handler that limits a call in its transaction.
 func TestJoinedCallReturnsAtItsDeadline(t *testing.T) {
-	inlineTransfers(t, func(t *testing.T, _ *world, tr *transfers) {
+	inlineTransfers(t, func(t *testing.T, _ *probes, tr *transfers) {
 		err := tr.pay("hang", func(ctx context.Context) (context.Context, context.CancelFunc) {
 			return context.WithTimeout(ctx, patience)
 		})
 		if tr.took != patience || err == nil {
 			t.Errorf("the call returned after %v, want its deadline; error: %v", tr.took, err)
 		}
-		during(hangs)
+		time.Sleep(hangs)
 	})
 }
 
 // TestHangingJoinedHandlerDelaysOneCaller is TestHangingHandlerDelaysOneCaller for a call in a transaction.
 func TestHangingJoinedHandlerDelaysOneCaller(t *testing.T) {
-	inlineTransfers(t, func(t *testing.T, _ *world, tr *transfers) {
+	inlineTransfers(t, func(t *testing.T, _ *probes, tr *transfers) {
 		cancelled := func(ctx context.Context) (context.Context, context.CancelFunc) {
 			ctx, cancel := context.WithCancel(ctx)
 			time.AfterFunc(patience, cancel)
@@ -94,7 +94,7 @@ func TestHangingJoinedHandlerDelaysOneCaller(t *testing.T) {
 			if tr.took != want {
 				t.Errorf("the call took %v, want %v", tr.took, want)
 			}
-			during(hangs - want)
+			time.Sleep(hangs - want)
 			tr.prove()
 		}
 	})
@@ -105,15 +105,15 @@ func TestJoinedHandlerEndsOnCallersGoroutine(t *testing.T) {
 	for name, end := range map[string]func(){
 		"panic":  func() { panic("rehearsed") },
 		"Goexit": runtime.Goexit,
-		"hang":   func() { during(20 * time.Minute) }, // the watchdog abandons both handlers
+		"hang":   func() { time.Sleep(20 * time.Minute) }, // the watchdog abandons both handlers
 	} {
 		t.Run(name, func(t *testing.T) {
-			inlineTransfers(t, func(t *testing.T, w *world, tr *transfers) {
+			inlineTransfers(t, func(t *testing.T, w *probes, tr *transfers) {
 				w.on("end", func(context.Context, *cajun.Self) error { end(); return nil })
 				if err := tr.pay("end", context.WithCancel); err == nil {
 					t.Error("the transfer has succeeded")
 				}
-				during(30 * time.Minute)
+				time.Sleep(30 * time.Minute)
 			})
 		})
 	}

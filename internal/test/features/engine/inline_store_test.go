@@ -24,14 +24,14 @@ func TestHandlersThatUseStoreDoNotRunInline(t *testing.T) {
 	}
 	for script, act := range acts {
 		t.Run(script, func(t *testing.T) {
-			inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+			inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 				w.on(script, act)
 				if _, err := a.Echo(testContext(t), &probev1.EchoRequest{Text: script}); err != nil {
 					t.Fatal(err)
 				}
 				b := probev1cajun.NewEchoPid(w.Node(0), "b")
 				prove(t, b)
-				during(time.Second) // until all commits are done
+				time.Sleep(time.Second) // until all commits are done
 				w.Pause(0)
 				for _, pid := range []probev1cajun.EchoPid{a, b} {
 					if took, err := timed(t, pid, patience, script); took != patience || err == nil {
@@ -49,11 +49,11 @@ func TestHandlersThatUseStoreDoNotRunInline(t *testing.T) {
 func TestConstructorsDoNotRunInline(t *testing.T) {
 	kind := &cajun.Kind{Name: "probe.v1.Slow", Shards: 1}
 	m := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{})
-	host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { during(hangs); return self, nil },
+	host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { time.Sleep(hangs); return self, nil },
 		cajun.Handle(m, func(*cajun.Self, context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error) {
 			return &probev1.EchoReply{}, nil
 		}))
-	inline(t, func(t *testing.T, w *world, _ probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, _ probev1cajun.EchoPid) {
 		call := func(key string, limit time.Duration) time.Duration {
 			ctx, cancel := cancelledAfter(t, limit)
 			defer cancel()
@@ -73,10 +73,10 @@ func TestConstructorsDoNotRunInline(t *testing.T) {
 // TestTimeoutOfSlowInlineTurn checks the timeout of a call whose caller runs the handler and then waits for the state
 // store. The time in the handler counts, too.
 func TestTimeoutOfSlowInlineTurn(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			defer w.Pause(0)
-			during(time.Second - patience)
+			time.Sleep(time.Second - patience)
 			return counterFrom(self, "receiver").NoteSure(ctx, &probev1.AddRequest{})
 		})
 		began := time.Now()

@@ -13,9 +13,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -26,12 +26,11 @@ const (
 )
 
 // inline runs a test with fake time on one node, whose callers run the handler of Echo themselves.
-func inline(t *testing.T, f func(t *testing.T, w *world, a probev1cajun.EchoPid), opts ...cajun.Option) {
+func inline(t *testing.T, f func(t *testing.T, w *probes, a probev1cajun.EchoPid), opts ...cajun.Option) {
 	neutral.Except(t, neutral.Outbound) // an interceptor passes on a context with a deadline
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, opts...)
-		w.on("hang", func(context.Context, *cajun.Self) error { during(hangs); return nil })
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, opts...)
+		w.on("hang", func(context.Context, *cajun.Self) error { time.Sleep(hangs); return nil })
 		a := probev1cajun.NewEchoPid(w.Node(0), "a")
 		prove(t, a)
 		f(t, w, a)
@@ -49,14 +48,14 @@ func prove(t *testing.T, a probev1cajun.EchoPid) {
 }
 
 // cancelledAfter returns a context that ends after this time, but has no deadline. So its caller may run the handler.
-func cancelledAfter(t *testing.T, limit time.Duration) (context.Context, func()) {
+func cancelledAfter(t testing.TB, limit time.Duration) (context.Context, func()) {
 	ctx, cancel := context.WithCancel(t.Context())
 	timer := time.AfterFunc(limit, cancel)
 	return ctx, func() { timer.Stop(); cancel() }
 }
 
 // timed makes a call that is cancelled after the given time, and returns the time that it took.
-func timed(t *testing.T, a probev1cajun.EchoPid, limit time.Duration, text string) (time.Duration, error) {
+func timed(t testing.TB, a probev1cajun.EchoPid, limit time.Duration, text string) (time.Duration, error) {
 	t.Helper()
 	ctx, cancel := cancelledAfter(t, limit)
 	defer cancel()
@@ -79,12 +78,12 @@ func TestCallReturnsAtItsDeadline(t *testing.T) {
 		host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 			cajun.Handle(m, func(_ *cajun.Self, _ context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
 				if r.GetText() == "hang" {
-					during(hangs)
+					time.Sleep(hangs)
 				}
 				return &probev1.EchoReply{}, nil
 			}))
 		t.Run(name, func(t *testing.T) {
-			inline(t, func(t *testing.T, w *world, _ probev1cajun.EchoPid) {
+			inline(t, func(t *testing.T, w *probes, _ probev1cajun.EchoPid) {
 				pid := cajun.NewPid(w.Node(0), kind, "a")
 				for range 100 {
 					if _, err := m.Call(t.Context(), pid, &probev1.EchoRequest{}); err != nil {
@@ -104,7 +103,7 @@ func TestCallReturnsAtItsDeadline(t *testing.T) {
 				if took := time.Since(began); took != patience || !errors.Is(err, context.DeadlineExceeded) {
 					t.Errorf("the call returned after %v, want its deadline; error: %v", took, err)
 				}
-				during(hangs)
+				time.Sleep(hangs)
 			}, host, cajun.WithCallTimeout(c.ofNode))
 		})
 	}
@@ -113,11 +112,11 @@ func TestCallReturnsAtItsDeadline(t *testing.T) {
 // TestHangingHandlerDelaysOneCaller checks the same handler with callers that have no deadline. It may delay
 // one of them past its cancellation. Then no caller runs it for a second.
 func TestHangingHandlerDelaysOneCaller(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		for _, c := range []struct {
 			pause, want time.Duration
 		}{{0, hangs}, {0, patience}, {900 * time.Millisecond, patience}, {hangs, hangs}, {1900 * time.Millisecond, patience}, {hangs, hangs}} {
-			during(c.pause)
+			time.Sleep(c.pause)
 			prove(t, a)
 			if took, _ := timed(t, a, patience, "hang"); took != c.want {
 				t.Errorf("the call took %v, want %v", took, c.want)
@@ -129,7 +128,7 @@ func TestHangingHandlerDelaysOneCaller(t *testing.T) {
 // TestManyHangingHandlers lets the handlers of 1,000 actors hang at the same time. At most GOMAXPROCS callers may be
 // delayed past their cancellation.
 func TestManyHangingHandlers(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, _ probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, _ probev1cajun.EchoPid) {
 		limit := int64(runtime.GOMAXPROCS(0))
 		var held atomic.Int64
 		var calls sync.WaitGroup
@@ -155,11 +154,11 @@ func TestManyHangingHandlers(t *testing.T) {
 // TestContextOfInlineHandlerEnds checks that the context of a handler ends with the call, also if the caller runs the
 // handler.
 func TestContextOfInlineHandlerEnds(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		w.on("wait", func(ctx context.Context, _ *cajun.Self) error { <-ctx.Done(); return ctx.Err() })
 		w.on("poll", func(ctx context.Context, _ *cajun.Self) error {
 			for ctx.Err() == nil {
-				during(time.Millisecond)
+				time.Sleep(time.Millisecond)
 			}
 			return ctx.Err()
 		})
@@ -168,7 +167,7 @@ func TestContextOfInlineHandlerEnds(t *testing.T) {
 			if took, err := timed(t, a, time.Hour, script); took > limit+time.Millisecond || !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%s: the call returned after %v, want the default timeout; error: %v", script, took, err)
 			}
-			during(time.Minute)
+			time.Sleep(time.Minute)
 			prove(t, a)
 			ctx, cancel := context.WithCancel(t.Context())
 			time.AfterFunc(patience, cancel)
@@ -177,7 +176,7 @@ func TestContextOfInlineHandlerEnds(t *testing.T) {
 			if took := time.Since(began); took > patience+time.Millisecond || !errors.Is(err, context.Canceled) {
 				t.Errorf("%s: the call returned after %v, want %v, when it was cancelled; error: %v", script, took, patience, err)
 			}
-			during(time.Minute)
+			time.Sleep(time.Minute)
 			prove(t, a)
 		}
 	})
@@ -187,7 +186,7 @@ func TestContextOfInlineHandlerEnds(t *testing.T) {
 // runs the handler or not.
 func TestInlineCallsKeepTheirOrder(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	a := probev1cajun.NewEchoPid(w.Node(0), "a")
 	ctx := t.Context() // with a deadline, no caller would run the handler
 	var mu sync.Mutex
@@ -228,12 +227,12 @@ func TestInlineCallsKeepTheirOrder(t *testing.T) {
 // TestInlineDeadlock checks two actors on one node that call each other at the same time. The calls end at their
 // deadline, and the actors reply to later calls.
 func TestInlineDeadlock(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		b := probev1cajun.NewEchoPid(w.Node(0), "b")
 		prove(t, b)
 		other := map[string]string{"a": "b", "b": "a"}
 		w.on("call the other", func(ctx context.Context, self *cajun.Self) error {
-			during(time.Millisecond) // until both handlers run
+			time.Sleep(time.Millisecond) // until both handlers run
 			_, err := echoOutside(ctx, self, other[self.Key()], "")
 			return err
 		})
@@ -255,10 +254,10 @@ func TestInlineDeadlock(t *testing.T) {
 // TestInlineCallerOfSuspendedNode checks a reply that has to wait for the lease of the node. The caller must return
 // at its deadline, although it has run the handler.
 func TestInlineCallerOfSuspendedNode(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		w.on("lose the lease", func(context.Context, *cajun.Self) error {
 			w.Pause(0)
-			during(15 * time.Second)
+			time.Sleep(15 * time.Second)
 			return nil
 		})
 		took, err := timed(t, a, 20*time.Second, "lose the lease")
@@ -272,9 +271,9 @@ func TestInlineCallerOfSuspendedNode(t *testing.T) {
 
 // TestCloseWaitsForInlineHandlers checks that Close waits for all handlers, also for those that a caller runs.
 func TestCloseWaitsForInlineHandlers(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		hanging := async(func() (time.Duration, error) { return timed(t, a, time.Minute, "hang") })
-		during(time.Millisecond)
+		time.Sleep(time.Millisecond)
 		began := time.Now()
 		if err := w.Node(0).Close(); err != nil {
 			t.Error(err)
@@ -289,7 +288,7 @@ func TestCloseWaitsForInlineHandlers(t *testing.T) {
 // TestInlineCallerDoesNotWaitForTheStore checks that callers return at their deadlines while the store does not
 // answer. It tests the load of an actor and the commit of a turn.
 func TestInlineCallerDoesNotWaitForTheStore(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		ctx := testContext(t)
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return counterFrom(self, "receiver").NoteSure(ctx, &probev1.AddRequest{})
@@ -304,7 +303,7 @@ func TestInlineCallerDoesNotWaitForTheStore(t *testing.T) {
 				}
 			}
 		}
-		during(time.Second) // until all commits are done
+		time.Sleep(time.Second) // until all commits are done
 		w.Pause(0)
 		defer w.Resume(0)
 		if took, err := timed(t, a, patience, "send"); took != patience || err == nil {
@@ -324,7 +323,7 @@ func TestInlineCallerDoesNotWaitForTheStore(t *testing.T) {
 func BenchmarkNestedCall(b *testing.B) {
 	kind := &cajun.Kind{Name: "probe.v1.Nested", Shards: 1}
 	m := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{Immutable: true})
-	w := newWorld(b, 1, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+	w := startProbes(b, 1, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 		cajun.Handle(m, func(self *cajun.Self, ctx context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
 			if self.Key() == "inner" {
 				return &probev1.EchoReply{}, nil
@@ -344,7 +343,7 @@ func BenchmarkNestedCall(b *testing.B) {
 // TestGoexitInline checks a handler that calls runtime.Goexit. It ends the goroutine of the first caller, which runs
 // the handler. The next callers get an error.
 func TestGoexitInline(t *testing.T) {
-	inline(t, func(t *testing.T, w *world, a probev1cajun.EchoPid) {
+	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		w.on("goexit", func(context.Context, *cajun.Self) error { runtime.Goexit(); return nil })
 		for i, want := range []bool{false, true, true} {
 			returned := make(chan bool, 1)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"iter"
-	"log/slog"
 	"runtime"
 	"strconv"
 	"strings"
@@ -21,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -31,7 +30,7 @@ import (
 
 // lives is a cluster that records the instances of one counter.
 type lives struct {
-	*world
+	*probes
 	pid   probev1cajun.CounterPid
 	store *fencedStore
 	// construct runs in each constructor, and its error is that of the constructor.
@@ -73,8 +72,8 @@ func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives
 		return &livingCounter{&counter{stage: s, self: self, state: state}, failsUndo}, l.construct(self)
 	})
 	gauge := extend.WithConfig(func(c *engine.Config) error { c.Gauge = l; return nil })
-	cluster := neutral.Start(t, nodes, host, gauge, cajun.WithState(l.store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)))
-	l.world = &world{Cluster: cluster, stage: s, t: t}
+	cluster := harness.Start(t, nodes, host, gauge, cajun.WithState(l.store.wrap(memstate.New())), harness.Quiet())
+	l.probes = &probes{World: cluster, stage: s}
 	l.pid = probev1cajun.NewCounterPid(cluster.Client(), "a")
 	return l
 }
@@ -94,15 +93,13 @@ func (l *lives) Read() memory.Reading {
 func (*lives) Collect(bool) {}
 
 func (l *lives) run(script string) error {
-	_, err := l.pid.Add(l.t.Context(), &probev1.AddRequest{Amount: 1, Script: script})
+	_, err := l.pid.Add(l.TB.Context(), &probev1.AddRequest{Amount: 1, Script: script})
 	return err
 }
 
 func (l *lives) mustRun(script string) {
-	l.t.Helper()
-	if err := l.run(script); err != nil {
-		l.t.Fatal(err)
-	}
+	l.Helper()
+	l.Must(l.run(script))
 }
 
 // neighbour returns another counter of the same shard.
@@ -145,7 +142,7 @@ func TestEndsOfInstances(t *testing.T) {
 			l.isFull.Store(false)
 		}},
 		{"deletion", "deleted", func(l *lives) { l.mustRun("delete") }},
-		{"move", "moving", func(l *lives) { _ = l.Node(l.Owner(l.pid)).Drain(l.t.Context()) }},
+		{"move", "moving", func(l *lives) { _ = l.Node(l.Owner(l.pid)).Drain(l.TB.Context()) }},
 		{"rollback", "rollback", func(l *lives) {
 			l.failsUndo.Store(true)
 			_ = l.run("fail")
@@ -160,7 +157,7 @@ func TestEndsOfInstances(t *testing.T) {
 		}},
 		{"lost shard", "lost its shard", func(l *lives) {
 			l.store.fencesNextCommit.Store(true)
-			_, _ = l.neighbour().Add(l.t.Context(), &probev1.AddRequest{Amount: 1})
+			_, _ = l.neighbour().Add(l.TB.Context(), &probev1.AddRequest{Amount: 1})
 		}},
 		// The node drops its shards and closes at the same time, so either can be the cause.
 		{"lost session", "node", func(l *lives) {
@@ -179,8 +176,7 @@ func TestEndsOfInstances(t *testing.T) {
 	for _, e := range ends {
 		for _, asksEarly := range []bool{true, false} {
 			t.Run(e.name, func(t *testing.T) {
-				t.Parallel()
-				bubble.Test(t, func(t *testing.T) {
+				harness.FakeTime(t, func(t *testing.T) {
 					var early atomic.Value
 					l := newLives(t, 2, func(self *cajun.Self) error {
 						if asksEarly {
@@ -209,8 +205,7 @@ func TestEndsOfInstances(t *testing.T) {
 }
 
 func TestContextOfFailedActivation(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var ctx context.Context
 		var fail func() error
 		l := newLives(t, 1, func(self *cajun.Self) error {
@@ -235,8 +230,7 @@ func TestContextOfFailedActivation(t *testing.T) {
 
 // TestTickerAfterPanics checks that only the goroutine of the latest instance goes on, even if it asks for its context each time.
 func TestTickerAfterPanics(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var ticks atomic.Int64
 		l := newLives(t, 1, func(self *cajun.Self) error {
 			go func() {
@@ -268,9 +262,8 @@ func TestTickerAfterPanics(t *testing.T) {
 
 // TestContextOfLivingInstance checks that calls with the context are not rolled back, and that OnPassivate finds it ended.
 func TestContextOfLivingInstance(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		pid := probev1cajun.NewCounterPid(w.Node(0), "a")
 		var kept context.Context
 		w.on("call and fail", func(_ context.Context, self *cajun.Self) error {
@@ -311,7 +304,7 @@ func TestContextOfNewSelf(t *testing.T) {
 	}
 
 	bubble.Test(t, func(t *testing.T) {
-		node := newWorld(t, 1).Node(0)
+		node := startProbes(t, 1).Node(0)
 		ctx := cajun.NewSelf(node, "k", "a").Context()
 		_ = node.Close()
 		wantCause(t, ctx, "closed")
@@ -322,7 +315,7 @@ func TestContextOfNewSelf(t *testing.T) {
 func TestCausesOfStreams(t *testing.T) {
 	t.Parallel()
 	type scene struct {
-		*world
+		*probes
 		owner  int
 		pid    probev1cajun.CounterPid
 		stream *sums
@@ -343,7 +336,7 @@ func TestCausesOfStreams(t *testing.T) {
 		{"killed reader", true, connect.CodeCanceled, noReader, func(s scene) { s.Kill(0) }},
 		{"paused reader", true, connect.CodeCanceled, noReader, func(s scene) { s.Pause(0); time.Sleep(40 * time.Second); s.Resume(0) }},
 		{"move", false, connect.CodeUnavailable, "cajun: the actor is moving to another node", func(s scene) {
-			_ = s.Node(s.owner).Drain(s.t.Context())
+			_ = s.Node(s.owner).Drain(s.TB.Context())
 		}},
 		{"lost shard", false, connect.CodeUnavailable, "cajun: the actor is moving to another node", func(s scene) {
 			actors := engine.PartsOf(extend.Engine(s.Node(s.owner))).Actors()
@@ -352,12 +345,12 @@ func TestCausesOfStreams(t *testing.T) {
 				actors.Drop(state.Shard{Kind: kind.Identity, Number: kind.ShardOf(self.Key())}, self.Epoch())
 				return nil
 			})
-			_, _ = s.pid.Get(s.t.Context(), &probev1.GetRequest{Script: "drop"})
+			_, _ = s.pid.Get(s.TB.Context(), &probev1.GetRequest{Script: "drop"})
 		}},
 		{"paused actor", true, connect.CodeUnavailable, "", func(s scene) { s.Pause(1); time.Sleep(40 * time.Second); s.Resume(1) }},
 		{"passivation", false, connect.CodeUnavailable, "cajun: the actor has left memory", func(s scene) {
 			s.on("leave", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
-			_, _ = s.pid.Get(s.t.Context(), &probev1.GetRequest{Script: "leave"})
+			_, _ = s.pid.Get(s.TB.Context(), &probev1.GetRequest{Script: "leave"})
 		}},
 		{"error of the iterator", false, connect.CodeAborted, noReader, func(s scene) {
 			close(s.fail)
@@ -372,10 +365,9 @@ func TestCausesOfStreams(t *testing.T) {
 				continue
 			}
 			t.Run(c.name+"/"+site, func(t *testing.T) {
-				t.Parallel()
-				bubble.Test(t, func(t *testing.T) {
-					w := newWorld(t, 2, cajun.WithLogger(slog.New(slog.DiscardHandler)))
-					s := scene{world: w, owner: owner, pid: w.counterOn(0, owner, "a"), fail: make(chan struct{})}
+				harness.FakeTime(t, func(t *testing.T) {
+					w := startProbes(t, 2, harness.Quiet())
+					s := scene{probes: w, owner: owner, pid: w.counterOn(0, owner, "a"), fail: make(chan struct{})}
 					causes := make(chan error, 1)
 					w.onWatch("wait", func(ctx context.Context) iter.Seq2[*probev1.AddReply, error] {
 						return func(yield func(*probev1.AddReply, error) bool) {

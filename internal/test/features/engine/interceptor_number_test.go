@@ -12,15 +12,14 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestFloodBehindInterceptor checks that calls are refused at once, and do not wait for a number until their deadline.
 func TestFloodBehindInterceptor(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, hostClerk(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker { return next }))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, hostClerk(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker { return next }))
 		r := load{400, 3 * time.Second, time.Second, func(ctx context.Context, _ int) error {
 			return w.callClerk(cajun.WithLevel(ctx, guarantee.ExactlyOnce), "busy", 25*time.Millisecond)
 		}}.run(t)
@@ -32,9 +31,8 @@ func TestFloodBehindInterceptor(t *testing.T) {
 
 // TestRepeatOfInterceptorTakesEffectOnce passes each call on twice. Those that place the actor are AT_MOST_ONCE, and are refused at first.
 func TestRepeatOfInterceptorTakesEffectOnce(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 				_, _ = next(ctx, call, req)
 				return next(ctx, call, req)
@@ -51,10 +49,9 @@ func TestRepeatOfInterceptorTakesEffectOnce(t *testing.T) {
 
 // TestLateNextTakesNoNumber has an interceptor that passes calls on after it has returned. Their numbers would never be finished.
 func TestLateNextTakesNoNumber(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var late sync.WaitGroup
-		w := newWorld(t, 1, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
+		w := startProbes(t, 1, cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 				if call.Header("late") == "" {
 					return next(ctx, call, req)
@@ -81,11 +78,10 @@ func TestLateNextTakesNoNumber(t *testing.T) {
 
 // TestInterceptorGivesUpWaitForNumber returns from an interceptor while its call of next waits for earlier calls to the actor.
 func TestInterceptorGivesUpWaitForNumber(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		var all sync.WaitGroup
 		defer all.Wait()
-		w := newWorld(t, 1, hostClerk(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
+		w := startProbes(t, 1, hostClerk(), cajun.WithOutbound(func(next cajun.Invoker) cajun.Invoker {
 			return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 				if call.Header("impatient") == "" {
 					return next(ctx, call, req)

@@ -18,7 +18,7 @@ import (
 )
 
 // keeping returns a request whose handler adds 1, and keeps that with an error of this code.
-func (w *world) keeping(code connect.Code) *probev1.AddRequest {
+func (w *probes) keeping(code connect.Code) *probev1.AddRequest {
 	script := "keep " + code.String()
 	w.on(script, func(context.Context, *cajun.Self) error {
 		return cajun.Keep(connect.NewError(code, "too many attempts"))
@@ -37,7 +37,7 @@ func wantTotal(t *testing.T, pid probev1cajun.CounterPid, want int64) {
 
 // TestKeptErrorCommits checks a kept error at each level, also with the codes that make Cajun retry its own errors.
 func TestKeptErrorCommits(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		for _, call := range []func(context.Context, *probev1.AddRequest) (*probev1.AddReply, error){a.Add, a.AddSure, a.AddOnce} {
@@ -80,7 +80,7 @@ var keptEndings = map[string]struct {
 
 // TestKeptErrorInTransaction checks that the caller decides about the changes that a nested call has kept.
 func TestKeptErrorInTransaction(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		for name, tt := range keptEndings {
 			outer := w.counterOn(0, 0, "outer "+name)
@@ -119,7 +119,7 @@ func TestKeptErrorInTransaction(t *testing.T) {
 
 // TestKeptErrorOutsideOfTransaction checks a handler that passes on the kept error of a call or of a function which has committed alone.
 func TestKeptErrorOutsideOfTransaction(t *testing.T) {
-	fakeTime(t, 1, func(t *testing.T, w *world, _ int) {
+	fakeTime(t, 1, func(t *testing.T, w *probes, _ int) {
 		w.on("call", func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, "inner").Add(ctx, w.keeping(connect.CodeResourceExhausted))
 			return err
@@ -142,7 +142,7 @@ func TestKeptErrorOutsideOfTransaction(t *testing.T) {
 
 // TestKeptErrorEndsRetries checks that messages and timers count as handled.
 func TestKeptErrorEndsRetries(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		request := w.keeping(connect.CodeUnavailable)
@@ -167,7 +167,7 @@ func TestKeptErrorEndsRetries(t *testing.T) {
 
 // TestKeptErrorWithoutChanges checks the code that has nothing to commit, or cannot commit with an error.
 func TestKeptErrorWithoutChanges(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		read := &probev1.GetRequest{Script: w.keeping(connect.CodeNotFound).GetScript()}
@@ -192,7 +192,7 @@ func TestKeptErrorWithoutChanges(t *testing.T) {
 
 // TestKeptErrorAndInterceptors checks an interceptor that rewords errors, one that counts its refusals, and one that recovers.
 func TestKeptErrorAndInterceptors(t *testing.T) {
-	var w *world
+	var w *probes
 	inbound := cajun.WithInbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, call cajun.Call, req proto.Message) (reply proto.Message, err error) {
 			defer func() {
@@ -211,7 +211,7 @@ func TestKeptErrorAndInterceptors(t *testing.T) {
 			return reply, nil
 		}
 	})
-	fakeTime(t, 1, func(t *testing.T, started *world, _ int) {
+	fakeTime(t, 1, func(t *testing.T, started *probes, _ int) {
 		w = started
 		ctx := testContext(t)
 		a := counterFrom(w.Node(0), "a")
@@ -231,7 +231,7 @@ func TestKeptErrorAndInterceptors(t *testing.T) {
 
 // TestKeptErrorInDryRun checks that a dry run shows the kept changes, and that only their approval commits them.
 func TestKeptErrorInDryRun(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		try := func(ctx context.Context) error {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -15,10 +15,9 @@ import (
 
 // TestKeysLeaveWithoutTheirActor has a store that prunes. The first key leaves through Advance, and the second one without its help.
 func TestKeysLeaveWithoutTheirActor(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := memstate.New()
-		w := &keyedWorld{deletions: deletions{newWorld(t, 2, cajun.WithState(store)), store}}
+		w := &keyedProbes{deletions: deletions{startProbes(t, 2, cajun.WithState(store)), store}}
 		w.a = w.counterOn(0, 1, "a")
 		version := func() uint64 {
 			stored, err := state.Peek(t.Context(), store, findStored(t, store, probev1cajun.CounterKind, key(w.a)), new(state.Fence))
@@ -36,7 +35,7 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 		w.add("second", 2)
 		before := version()
 		w.Kill(1)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.Advance(4 * time.Hour)
 		if w.keysLeft() != 1 {
 			t.Errorf("%d keys are left, want the second one", w.keysLeft())
@@ -45,7 +44,7 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(22*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		during(16 * time.Minute)
+		time.Sleep(16 * time.Minute)
 		if w.keysLeft() != 0 || version() != before {
 			t.Errorf("%d keys are left after %d commits", w.keysLeft(), version()-before)
 		}
@@ -53,17 +52,16 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 }
 
 func TestYoungNodesPruneKeys(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := memstate.New()
-		w := &keyedWorld{deletions: deletions{newWorld(t, 1, cajun.WithState(store)), store}}
+		w := &keyedProbes{deletions: deletions{startProbes(t, 1, cajun.WithState(store)), store}}
 		w.a = w.counterOn(0, 0, "a")
 		w.add("first", 1)
 		clock := engine.PartsOf(extend.Engine(w.Node(0))).Actors().Clock
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(27*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		during(2 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		if w.keysLeft() != 0 {
 			t.Errorf("%d keys are left", w.keysLeft())
 		}

@@ -30,8 +30,8 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// keyedWorld has the counter a on node 1. Tests call it with idempotency keys.
-type keyedWorld struct {
+// keyedProbes has the counter a on node 1. Tests call it with idempotency keys.
+type keyedProbes struct {
 	deletions
 	faults *statetest.Unreliable
 	a      probev1cajun.CounterPid
@@ -43,7 +43,7 @@ type keyedWorld struct {
 	losesPasses atomic.Bool
 }
 
-func (w *keyedWorld) prune(ctx context.Context, p state.Pruning, next statetest.PruneFunc) (state.RowPosition, error) {
+func (w *keyedProbes) prune(ctx context.Context, p state.Pruning, next statetest.PruneFunc) (state.RowPosition, error) {
 	if w.losesPasses.Load() && p.From != (state.RowPosition{}) {
 		return state.RowPosition{}, statetest.ErrUnknown
 	}
@@ -52,18 +52,18 @@ func (w *keyedWorld) prune(ctx context.Context, p state.Pruning, next statetest.
 
 // withKeyedCounter runs a test in fake time, with a store that prunes and with one that does not. The counter has answered a call with
 // the key "first".
-func withKeyedCounter(t *testing.T, f func(t *testing.T, w *keyedWorld)) {
+func withKeyedCounter(t *testing.T, f func(t *testing.T, w *keyedProbes)) {
 	t.Parallel()
 	t.Run("pruning", func(t *testing.T) { runKeyed(t, true, f) })
 	t.Run("sweeps", func(t *testing.T) { runKeyed(t, false, f) })
 }
 
-func runKeyed(t *testing.T, prunes bool, f func(t *testing.T, w *keyedWorld)) {
+func runKeyed(t *testing.T, prunes bool, f func(t *testing.T, w *keyedProbes)) {
 	bubble.Test(t, func(t *testing.T) {
 		store := memstate.New()
-		w := &keyedWorld{prunes: prunes}
+		w := &keyedProbes{prunes: prunes}
 		w.faults = statetest.NewUnreliable(statetest.Wrap(store, statetest.Hooks{Prune: w.prune, WithoutPruning: !prunes}), nil)
-		w.deletions = deletions{newWorld(t, 3, cajun.WithState(w.faults.Store())), store}
+		w.deletions = deletions{startProbes(t, 3, cajun.WithState(w.faults.Store())), store}
 		w.a = w.counterOn(0, 1, "a")
 		w.faults.SetReadPlan(func(_ context.Context, q state.RowQuery, isAnswer bool) error {
 			if isAnswer && q.Spans[0].IsKey() {
@@ -77,28 +77,28 @@ func runKeyed(t *testing.T, prunes bool, f func(t *testing.T, w *keyedWorld)) {
 }
 
 // add calls the counter with a key, and checks the sum in the reply.
-func (w *keyedWorld) add(key string, want int64) {
-	w.t.Helper()
-	r, err := w.a.AddOnce(cajun.WithIdempotencyKey(testContext(w.t), key), &probev1.AddRequest{Amount: 1})
+func (w *keyedProbes) add(key string, want int64) {
+	w.Helper()
+	r, err := w.a.AddOnce(cajun.WithIdempotencyKey(testContext(w.TB), key), &probev1.AddRequest{Amount: 1})
 	if err != nil || r.GetSum() != want {
-		w.t.Fatalf("the call with the key %s returns %v, %v, want the sum %d", key, r, err, want)
+		w.Fatalf("the call with the key %s returns %v, %v, want the sum %d", key, r, err, want)
 	}
 }
 
 // seed lets the counter leave memory, and gives it n copies of its first key.
-func (w *keyedWorld) seed(n int) {
-	during(time.Minute)
-	copyKey(w.t, w.store, probev1cajun.CounterKind, key(w.a), n)
+func (w *keyedProbes) seed(n int) {
+	time.Sleep(time.Minute)
+	copyKey(w.TB, w.store, probev1cajun.CounterKind, key(w.a), n)
 }
 
 // keysLeft returns the number of the counter's keys in the store.
-func (w *keyedWorld) keysLeft() (n int) {
-	q := state.RowQuery{Actor: findStored(w.t, w.store, probev1cajun.CounterKind, key(w.a)), Spans: []state.Span{state.PrefixSpan("k/")},
+func (w *keyedProbes) keysLeft() (n int) {
+	q := state.RowQuery{Actor: findStored(w.TB, w.store, probev1cajun.CounterKind, key(w.a)), Spans: []state.Span{state.PrefixSpan("k/")},
 		Limit: 1000, KeysOnly: true}
 	for {
-		page, err := w.store.Rows(w.t.Context(), q)
+		page, err := w.store.Rows(w.TB.Context(), q)
 		if err != nil {
-			w.t.Fatal(err)
+			w.Fatal(err)
 		}
 		n += len(page.Rows)
 		if !page.More {
@@ -161,7 +161,7 @@ func copyKey(t testing.TB, store state.Store, kind, key string, n int) {
 // TestManyKeys checks that all keys are honoured for a day, and that they leave the store without further calls, although the owner
 // is killed meanwhile.
 func TestManyKeys(t *testing.T) {
-	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
+	withKeyedCounter(t, func(t *testing.T, w *keyedProbes) {
 		n := rounds(16<<10+1, 1_000_000)
 		w.seed(n)
 		for i := range int64(50) {
@@ -171,7 +171,7 @@ func TestManyKeys(t *testing.T) {
 		if reads := w.reads.Load(); reads > 100 {
 			t.Errorf("100 calls have needed %d reads", reads)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.skip(23 * time.Hour)
 		w.add("new-0", 2)
 		if left := w.keysLeft(); left != n+51 {
@@ -194,7 +194,7 @@ func TestManyKeys(t *testing.T) {
 		w.faults.SetReadPlan(nil)
 		w.losesPasses.Store(false)
 		w.Restart(owner)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.skip(time.Hour)
 		if found := w.traces(t, key(w.a)); count(found, "row") > 0 || count(found, "agenda") > 0 {
 			t.Errorf("%d things are left, for example %q", len(found), found[len(found)-1])
@@ -203,7 +203,7 @@ func TestManyKeys(t *testing.T) {
 }
 
 func TestKeysOfMailboxShareARead(t *testing.T) {
-	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
+	withKeyedCounter(t, func(t *testing.T, w *keyedProbes) {
 		w.seed(1000)
 		gate := w.hold("wait")
 		async(func() (any, error) { return w.a.Add(t.Context(), &probev1.AddRequest{Script: "wait"}) })
@@ -213,7 +213,7 @@ func TestKeysOfMailboxShareARead(t *testing.T) {
 			calls = append(calls, async(func() (*probev1.AddReply, error) {
 				return w.a.AddOnce(cajun.WithIdempotencyKey(t.Context(), key), &probev1.AddRequest{Amount: 1})
 			}))
-			during(10 * time.Millisecond)
+			time.Sleep(10 * time.Millisecond)
 		}
 		gate.release()
 		for i, want := range []int64{2, 1, 2, 3} {
@@ -229,7 +229,7 @@ func TestKeysOfMailboxShareARead(t *testing.T) {
 
 // TestKeysWithFaults repeats keyed calls from clients, handlers and Atomically, while reads and commits are lost and nodes are killed.
 func TestKeysWithFaults(t *testing.T) {
-	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
+	withKeyedCounter(t, func(t *testing.T, w *keyedProbes) {
 		w.seed(1000)
 		random := statetest.Random(1+seed.First(t), 0.05)
 		chance := seed.For(t)
@@ -284,8 +284,7 @@ func TestKeysWithFaults(t *testing.T) {
 		}
 		for node := range 4 {
 			time.Sleep(chance.Below(time.Second))
-			w.Kill(1 + node%2)
-			w.Restart(1 + node%2)
+			w.Crash(1 + node%2)
 		}
 		clients.Wait()
 		w.faults.SetPlan(nil)
@@ -298,7 +297,7 @@ func TestKeysWithFaults(t *testing.T) {
 
 // TestLostReadIsNoReply loses the reads for a keyed call of a handler. Its error must not become the stored reply of that handler.
 func TestLostReadIsNoReply(t *testing.T) {
-	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
+	withKeyedCounter(t, func(t *testing.T, w *keyedProbes) {
 		w.seed(1000)
 		w.faults.SetReadPlan(func(context.Context, state.RowQuery, bool) error { return statetest.ErrReadLost })
 		w.on("call", func(ctx context.Context, self *cajun.Self) error {
@@ -322,7 +321,7 @@ func TestLostReadIsNoReply(t *testing.T) {
 }
 
 func TestFewKeysLeaveWithoutCalls(t *testing.T) {
-	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
+	withKeyedCounter(t, func(t *testing.T, w *keyedProbes) {
 		w.Advance(27 * time.Hour)
 		if w.keysLeft() != 0 {
 			t.Error("the key of an actor without other work stays")
@@ -339,7 +338,7 @@ func TestFewKeysLeaveWithoutCalls(t *testing.T) {
 			if sum == 1 {
 				w.Kill(w.Owner(w.a))
 				if w.prunes { // only the owner of a shard prunes it, and Advance waits for owners only where work is due
-					during(time.Minute)
+					time.Sleep(time.Minute)
 				}
 			}
 			w.Advance(27 * time.Hour)
@@ -356,7 +355,7 @@ func TestFewKeysLeaveWithoutCalls(t *testing.T) {
 
 // TestDeletedActorWithManyKeys checks the time of the tombstone in docs/data.md.
 func TestDeletedActorWithManyKeys(t *testing.T) {
-	withKeyedCounter(t, func(t *testing.T, w *keyedWorld) {
+	withKeyedCounter(t, func(t *testing.T, w *keyedProbes) {
 		w.seed(1000)
 		w.skip(10 * time.Hour)
 		w.on("delete", func(ctx context.Context, self *cajun.Self) error { return self.Delete(ctx) })

@@ -11,16 +11,16 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// scene is a world with fake time whose commits take 10 ms, so that actors can be busy.
+// scene is a cluster with fake time whose commits take 10 ms, so that actors can be busy.
 type scene struct {
-	*world
+	*probes
 	scripts atomic.Int64
 }
 
@@ -29,10 +29,9 @@ type body func(ctx context.Context, from cajun.Caller) error
 
 // inScene runs f in a new scene.
 func inScene(t *testing.T, nodes int, f func(t *testing.T, s *scene), opts ...cajun.Option) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := cajun.WithState(slowStore(memstate.New(), 10*time.Millisecond))
-		f(t, &scene{world: newWorld(t, nodes, append([]cajun.Option{store}, opts...)...)})
+		f(t, &scene{probes: startProbes(t, nodes, append([]cajun.Option{store}, opts...)...)})
 	})
 }
 
@@ -70,7 +69,7 @@ func (s *scene) script(b body) string {
 }
 
 func (s *scene) atomically(node int, b body) error {
-	return cajun.Atomically(testContext(s.t), s.Node(node), func(ctx context.Context) error { return b(ctx, s.Node(node)) })
+	return cajun.Atomically(testContext(s.TB), s.Node(node), func(ctx context.Context) error { return b(ctx, s.Node(node)) })
 }
 
 // add adds to a counter at EXACTLY_ONCE. Its handler then runs b.
@@ -96,7 +95,7 @@ func (s *scene) giveUp(ctx context.Context, from cajun.Caller, timeout time.Dura
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	if s.add(ctx, from, key, amount, b) == nil {
-		s.t.Error("the call has returned before its timeout")
+		s.Error("the call has returned before its timeout")
 	}
 }
 
@@ -107,20 +106,20 @@ func (s *scene) adding(key string, amount int64) body {
 
 // takes returns a body that takes this time, whatever its context says.
 func takes(d time.Duration) body {
-	return func(context.Context, cajun.Caller) error { during(d); return nil }
+	return func(context.Context, cajun.Caller) error { time.Sleep(d); return nil }
 }
 
 // detached returns a body that runs b after a delay, also if its caller has left.
 func detached(delay time.Duration, b body) body {
 	return func(ctx context.Context, from cajun.Caller) error {
-		during(delay)
+		time.Sleep(delay)
 		return b(context.WithoutCancel(ctx), from)
 	}
 }
 
 // addAfter returns a function that adds to a counter from outside, after a delay.
 func (s *scene) addAfter(delay time.Duration, key string, amount int64) func() error {
-	return func() error { during(delay); return s.add(testContext(s.t), s.Node(0), key, amount, nil) }
+	return func() error { time.Sleep(delay); return s.add(testContext(s.TB), s.Node(0), key, amount, nil) }
 }
 
 // together runs functions that begin shortly after each other, and returns their errors and the time for all of them.
@@ -130,7 +129,7 @@ func together(fs ...func() error) (errs []error, took time.Duration) {
 	errs = make([]error, len(fs))
 	for i, f := range fs {
 		all.Go(func() { errs[i] = f() })
-		during(100 * time.Microsecond)
+		time.Sleep(100 * time.Microsecond)
 	}
 	all.Wait()
 	return errs, time.Since(began)
@@ -138,16 +137,16 @@ func together(fs ...func() error) (errs []error, took time.Duration) {
 
 // allSucceed is together for functions that must succeed within a time.
 func (s *scene) allSucceed(limit time.Duration, fs ...func() error) {
-	s.t.Helper()
+	s.Helper()
 	if errs, took := together(fs...); errors.Join(errs...) != nil || took > limit {
-		s.t.Errorf("the calls have returned %v after %v, want successes within %v", errs, took, limit)
+		s.Errorf("the calls have returned %v after %v, want successes within %v", errs, took, limit)
 	}
 }
 
 func (s *scene) wantSum(key string, want int64) {
-	s.t.Helper()
-	if got, err := s.read(testContext(s.t), s.Node(0), key, nil); got != want || err != nil {
-		s.t.Errorf("the sum of %s is %d (%v), want %d", key, got, err, want)
+	s.Helper()
+	if got, err := s.read(testContext(s.TB), s.Node(0), key, nil); got != want || err != nil {
+		s.Errorf("the sum of %s is %d (%v), want %d", key, got, err, want)
 	}
 }
 
@@ -168,7 +167,7 @@ func TestLateCallHidesNoChange(t *testing.T) {
 				if err != nil {
 					return err
 				}
-				during(80 * time.Millisecond)
+				time.Sleep(80 * time.Millisecond)
 				return s.add(ctx, from, x, sum+1, nil)
 			})
 		}, s.addAfter(40*time.Millisecond, x, 100))
@@ -184,10 +183,10 @@ func TestLateCallKeepsNothing(t *testing.T) {
 		local := s.at(0, "local")
 		x := s.at(1, "x")
 		s.allSucceed(time.Second, s.addAfter(0, x, 1), func() error {
-			during(time.Millisecond)
+			time.Sleep(time.Millisecond)
 			return s.add(testContext(t), s.Node(0), root, 0, func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 2*time.Millisecond, x, 1000, takes(3*time.Millisecond))
-				during(20 * time.Millisecond)
+				time.Sleep(20 * time.Millisecond)
 				return errors.Join(s.add(ctx, from, local, 1, nil), s.add(ctx, from, x, 1, nil))
 			})
 		}, s.addAfter(18*time.Millisecond, local, 10), s.addAfter(20*time.Millisecond, local, 100))
@@ -207,7 +206,7 @@ func TestLateCallShowsNothingUnstored(t *testing.T) {
 		s.allSucceed(2*time.Second, s.addAfter(0, x, 666), func() error {
 			err := s.atomically(0, func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 2*time.Millisecond, x, 1, takes(3*time.Millisecond))
-				during(2 * time.Millisecond) // the late call locks x
+				time.Sleep(2 * time.Millisecond) // the late call locks x
 				_, err := s.read(ctx, from, x, nil)
 				return err
 			})
@@ -229,7 +228,7 @@ func TestLateCallUndoesNothing(t *testing.T) {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 20*time.Millisecond, y, 0, detached(60*time.Millisecond, s.adding(x, 1000)))
 				err := s.add(ctx, from, x, 1, nil)
-				during(80 * time.Millisecond)
+				time.Sleep(80 * time.Millisecond)
 				return errors.Join(err, s.add(ctx, from, x, 1, nil))
 			})
 		})
@@ -247,7 +246,7 @@ func TestLateHandlerIsInterrupted(t *testing.T) {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 20*time.Millisecond, y, 1000, detached(30*time.Millisecond, s.adding(x, 1000)))
 				return s.add(ctx, from, x, 1, func(ctx context.Context, from cajun.Caller) error {
-					during(20 * time.Millisecond)
+					time.Sleep(20 * time.Millisecond)
 					return s.add(ctx, from, y, 1, nil)
 				})
 			})
@@ -269,11 +268,11 @@ func TestLateChangeEndsAfterReload(t *testing.T) {
 		}, func() error {
 			return s.add(testContext(t), s.Node(0), "root", 0, func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 100*time.Microsecond, "x", 1000, takes(200*time.Microsecond))
-				during(5 * time.Millisecond)
+				time.Sleep(5 * time.Millisecond)
 				store.isRefusing.Store(false)
 				err := s.add(ctx, from, "x", 1, nil)
 				s.giveUp(ctx, from, time.Millisecond, "x", 1000, takes(2*time.Millisecond))
-				during(5 * time.Millisecond)
+				time.Sleep(5 * time.Millisecond)
 				return err
 			})
 		})
@@ -308,7 +307,7 @@ func TestAbandonedCallFails(t *testing.T) {
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				go func() { result <- s.add(context.WithoutCancel(ctx), from, x, 1, takes(5*time.Millisecond)) }()
-				during(time.Millisecond)
+				time.Sleep(time.Millisecond)
 				return nil
 			})
 		})

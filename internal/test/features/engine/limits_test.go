@@ -13,7 +13,7 @@ import (
 // TestLimitsHaveErrors checks that errors.Is recognizes each exceeded limit, on the same and on another node. If a
 // handler's own call exceeds a limit, the error for its caller does not match.
 func TestLimitsHaveErrors(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		w.on("sends", func(ctx context.Context, self *cajun.Self) error {

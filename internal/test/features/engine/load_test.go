@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -64,8 +65,8 @@ func TestLoadsEndWithCallers(t *testing.T) {
 	for owner, name := range []string{"local", "remote"} {
 		t.Run(name, func(t *testing.T) {
 			store := new(slowReads)
-			log := new(logBuffer)
-			fakeTimeOnce(t, func(t *testing.T, w *world) {
+			log := new(harness.Log)
+			fakeTimeOnce(t, func(t *testing.T, w *probes) {
 				a := w.counterOn(0, owner, "a")
 				call := func(patience time.Duration, cancels bool) {
 					ctx, cancel := context.WithTimeout(t.Context(), patience)
@@ -92,22 +93,22 @@ func TestLoadsEndWithCallers(t *testing.T) {
 					{callers: []time.Duration{short, long, short}},
 					{callers: []time.Duration{long, short}, cancels: true},
 				} {
-					during(10 * time.Second) // the actor leaves memory
+					time.Sleep(10 * time.Second) // the actor leaves memory
 					store.isSlow.Store(true)
 					var callers sync.WaitGroup
 					for _, patience := range test.callers {
 						callers.Go(func() { call(patience, test.cancels) })
-						during(time.Millisecond)
+						time.Sleep(time.Millisecond)
 					}
 					callers.Wait()
-					during(time.Second)
+					time.Sleep(time.Second)
 					store.isSlow.Store(false)
 					if loads, cancelled := store.loads.Swap(0), store.cancelled.Swap(0); loads != 1 || cancelled != test.cancelled {
 						t.Errorf("%+v: %d of %d loads were cancelled", test, cancelled, loads)
 					}
 				}
 				w.sumOf(t, a, 2)
-				if lines := log.lines("cannot be read"); len(lines) > 0 {
+				if lines := linesWith(log, "cannot be read"); len(lines) > 0 {
 					t.Errorf("the log has %q", lines)
 				}
 			}, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
@@ -119,8 +120,8 @@ func TestLoadsEndWithCallers(t *testing.T) {
 func TestTakeOverReadsFewAgendas(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		store := new(slowReads)
-		log := new(logBuffer)
-		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		log := new(harness.Log)
+		w := startProbes(t, 1, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 		for i := range 300 {
 			if _, err := counterFrom(w.Node(0), fmt.Sprint(i)).Get(testContext(t), &probev1.GetRequest{}); err != nil {
 				t.Fatal(err)
@@ -133,13 +134,13 @@ func TestTakeOverReadsFewAgendas(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		during(time.Second) // the node would warn about the agendas that it still reads when it is killed
+		time.Sleep(time.Second) // the node would warn about the agendas that it still reads when it is killed
 		w.Kill(0)
 		store.isSlow.Store(true)
 		w.Restart(0)
-		during(30 * time.Second)
-		if _, ticks := w.ticks(); ticks != 3 || store.agendas.Load() > 20 || len(log.lines("cannot be read")) > 0 {
-			t.Errorf("%d of 3 timers have fired after %d reads of agendas: %q", ticks, store.agendas.Load(), log.lines("cannot be read"))
+		time.Sleep(30 * time.Second)
+		if _, ticks := w.ticks(); ticks != 3 || store.agendas.Load() > 20 || len(linesWith(log, "cannot be read")) > 0 {
+			t.Errorf("%d of 3 timers have fired after %d reads of agendas: %q", ticks, store.agendas.Load(), linesWith(log, "cannot be read"))
 		}
 	})
 }

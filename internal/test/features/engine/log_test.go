@@ -12,16 +12,15 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // TestLogsContainNoKeys checks that the logs contain no keys of actors, also if a call panics.
 func TestLogsContainNoKeys(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		log := new(bytes.Buffer)
-		w := newWorld(t, 1, cajun.WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelInfo}))))
+		w := startProbes(t, 1, cajun.WithLogger(slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelInfo}))))
 		ctx := testContext(t)
 		p := w.counterOn(0, 0, "secret")
 		w.on("panic", func(context.Context, *cajun.Self) error { panic("ouch") })
@@ -34,8 +33,7 @@ func TestLogsContainNoKeys(t *testing.T) {
 		if err := cajun.Schedule(ctx, p.Note, &probev1.AddRequest{Amount: 1, Script: "panic"}, cajun.Timer{Name: "tick", After: time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
-		synctest.Wait() // after this, no goroutine writes to the log
+		harness.Pass(time.Minute) // after this, no goroutine writes to the log
 		for _, id := range []string{"order", "note", "tick"} {
 			if !strings.Contains(log.String(), id) {
 				t.Errorf("the log does not mention the call %s", id)
@@ -51,10 +49,9 @@ func TestLogsContainNoKeys(t *testing.T) {
 
 // TestLogOfDrainAndStop checks that a node logs that it drains and why it stops.
 func TestLogOfDrainAndStop(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		log := new(bytes.Buffer)
-		w := newWorld(t, 3, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
+		w := startProbes(t, 3, cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 		w.counterOn(0, 1, "a")
 		wantLine := func(parts ...string) {
 			t.Helper()
@@ -78,7 +75,7 @@ func TestLogOfDrainAndStop(t *testing.T) {
 		wantLine("level=INFO", "node is draining", "node="+w.Node(1).Name(), fmt.Sprint("shards=", shards))
 		wantLine("level=INFO", "node stopped\" node="+w.Node(1).Name()+"\n")
 		w.Pause(2)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.Resume(2)
 		<-w.Node(2).Done()
 		wantLine("level=INFO", "node stopped", "node="+w.Node(2).Name(), "reason=", w.Node(2).Err().Error())

@@ -22,11 +22,11 @@ var year9999 = time.Date(9999, 12, 31, 23, 59, 59, 0, time.UTC)
 
 // TestLongestTimeouts makes slow calls of each sort, with the longest timeout and with a deadline in the last year.
 func TestLongestTimeouts(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		slow := &probev1.AddRequest{Amount: 1, Script: "slow"}
 		w.on("slow", func(ctx context.Context, self *cajun.Self) error {
-			during(2 * time.Second)
+			time.Sleep(2 * time.Second)
 			if _, err := counterFrom(self, "b").AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
 			}
@@ -44,7 +44,7 @@ func TestLongestTimeouts(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 		w.sumOf(t, a, 8)
 	}, cajun.WithCallTimeout(math.MaxInt64), cajun.WithLeaseTTL(cajun.MaxDelay))
 }
@@ -57,7 +57,7 @@ func TestLongestLease(t *testing.T) {
 
 // TestTimersFromEarlyDates checks that a timer calls at once, and then keeps the time of the day of At.
 func TestTimersFromEarlyDates(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		set := func(year int, every time.Duration) error {
 			return cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{},

@@ -8,15 +8,15 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
 // sending makes the script "send" send n messages to an actor.
-func (w *world) sending(target string, n int) {
+func (w *probes) sending(target string, n int) {
 	w.on("send", func(ctx context.Context, self *cajun.Self) error {
 		for range n {
 			if err := counterFrom(self, target).NoteOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
@@ -30,7 +30,7 @@ func (w *world) sending(target string, n int) {
 // TestLostRemoval checks that a delivered message is removed from the store, also if the first commits that remove it
 // fail. Otherwise it would block later messages of the same shard.
 func TestLostRemoval(t *testing.T) {
-	losing(t, func(t *testing.T, w *world, lose func(string)) {
+	losing(t, func(t *testing.T, w *probes, lose func(string)) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 0, "b")
@@ -40,7 +40,7 @@ func TestLostRemoval(t *testing.T) {
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
 		}
-		during(10 * time.Minute)
+		time.Sleep(10 * time.Minute)
 		w.sending(key(b), 64)
 		if _, err := other.Add(testContext(t), &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
@@ -51,7 +51,7 @@ func TestLostRemoval(t *testing.T) {
 
 // TestLostResend checks that a resent dead letter does not block later messages if the first commits of Resend fail.
 func TestLostResend(t *testing.T) {
-	losing(t, func(t *testing.T, w *world, lose func(string)) {
+	losing(t, func(t *testing.T, w *probes, lose func(string)) {
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 0, "b")
 		refuse := true
@@ -82,10 +82,9 @@ func TestLostResend(t *testing.T) {
 // TestHandledMessageIsNoDeadLetter lets a receiver handle a message, but drops the reply. Then the receiver cannot be
 // activated. The next owner of the sender must not make a dead letter of the message.
 func TestHandledMessageIsNoDeadLetter(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		w := newWorld(t, 3, cajun.WithTransport(tap))
+		w := startProbes(t, 3, cajun.WithTransport(tap))
 		sender := w.counterOn(0, 2, "sender")
 		target := w.counterOn(0, 1, "target")
 		one := w.Node(1).ID()
@@ -99,7 +98,7 @@ func TestHandledMessageIsNoDeadLetter(t *testing.T) {
 			t.Fatal(err)
 		}
 		receive(t, "the message is handled", handled)
-		during(15 * time.Second)
+		time.Sleep(15 * time.Second)
 		w.hook = func(_ context.Context, self *cajun.Self) error {
 			if self.Key() == key(target) {
 				return errRehearsed
@@ -109,7 +108,7 @@ func TestHandledMessageIsNoDeadLetter(t *testing.T) {
 		w.Kill(1)
 		w.Kill(2)
 		tap.watch(nil)
-		during(5 * time.Minute)
+		time.Sleep(5 * time.Minute)
 		if letters := w.deadLetters(t); len(letters) > 0 {
 			t.Errorf("the handled message has become a dead letter: %+v", letters)
 		}
@@ -134,11 +133,10 @@ func loses(prefix string, n int) statetest.Plan {
 
 // losing runs a test on two nodes. The function lose makes the store lose the next five writes that remove rows with
 // a prefix. After five attempts the runtime stops retrying a commit.
-func losing(t *testing.T, f func(t *testing.T, w *world, lose func(prefix string))) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+func losing(t *testing.T, f func(t *testing.T, w *probes, lose func(prefix string))) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := statetest.NewUnreliable(memstate.New(), nil)
-		w := newWorld(t, 2, cajun.WithState(store.Store()))
+		w := startProbes(t, 2, cajun.WithState(store.Store()))
 		f(t, w, func(prefix string) { store.SetPlan(loses(prefix, 5)) })
 	})
 }

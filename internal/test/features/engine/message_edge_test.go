@@ -8,10 +8,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -19,7 +18,7 @@ import (
 
 // TestMessageToBusyActor checks that a message waits for a busy actor, and does not become a dead letter.
 func TestMessageToBusyActor(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, owner, "b")
 		w.on("busy", func(context.Context, *cajun.Self) error { time.Sleep(10600 * time.Millisecond); return nil })
@@ -32,9 +31,9 @@ func TestMessageToBusyActor(t *testing.T) {
 				}
 			}
 		}()
-		during(10 * time.Millisecond)
+		time.Sleep(10 * time.Millisecond)
 		sentBy["handler"](t, w, a, b, &probev1.AddRequest{Amount: 1})
-		during(10 * time.Minute)
+		time.Sleep(10 * time.Minute)
 		<-over
 		r, err := b.Get(testContext(t), &probev1.GetRequest{})
 		if l := w.deadLetters(t); len(l) > 0 || err != nil || r.GetSum() != 1 {
@@ -48,7 +47,7 @@ func TestMessageToBusyActor(t *testing.T) {
 func TestAttemptsOfMessagesToStatelessActors(t *testing.T) {
 	for _, way := range []string{"outside", "timer", "handler"} {
 		t.Run(way, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				a := w.counterOn(0, 0, "a")
 				e := w.echoOn(0, owner, "e")
@@ -69,7 +68,7 @@ func TestAttemptsOfMessagesToStatelessActors(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				during(15 * time.Minute) // longer than ten attempts of 30 seconds and the pauses
+				time.Sleep(15 * time.Minute) // longer than ten attempts of 30 seconds and the pauses
 				letters := 0
 				for _, kind := range []string{probev1cajun.CounterKind, probev1cajun.EchoKind} {
 					for _, err := range w.Node(0).DeadLetters(testContext(t), kind) {
@@ -90,8 +89,7 @@ func TestAttemptsOfMessagesToStatelessActors(t *testing.T) {
 // TestNewOwnerSendsAfterFailedLoad checks messages after a change of the owner. The new owner first has to load the
 // actors with stored messages. A failed load may delay new messages, but must not block them.
 func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(failingLoads)
 		s := newStage()
 		var refuse atomic.Bool
@@ -105,7 +103,7 @@ func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 		s.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return quickNote.Send(ctx, cajun.NewPid(self, quickKind, "z"), &probev1.AddRequest{Amount: 1})
 		})
-		c := neutral.Start(t, 2, cajun.WithState(store.wrap(memstate.New())),
+		c := harness.Start(t, 2, cajun.WithState(store.wrap(memstate.New())),
 			cajun.HostWithState(quickKind, func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 				return &counter{stage: s, self: self, state: st}, nil
 			}, cajun.Handle(quickAdd, (*counter).Add), cajun.HandleOneWay(quickNote, (*counter).Note)))
@@ -117,19 +115,19 @@ func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 		if err := quickNote.Send(testContext(t), pid("x"), &probev1.AddRequest{Amount: 1, Script: "poison"}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Second) // the message waits for its next attempt
+		time.Sleep(time.Second) // the message waits for its next attempt
 		store.ill.Store(true)
 		other := 1 - owner
 		c.Kill(owner)
-		during(20 * time.Second)
+		time.Sleep(20 * time.Second)
 		store.ill.Store(false)
 		refuse.Store(false)
-		during(20 * time.Second)
+		time.Sleep(20 * time.Second)
 		n := c.Node(other)
 		if _, err := quickAdd.Call(testContext(t), cajun.NewPid(n, quickKind, "y"), &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
 		}
-		during(20 * time.Second)
+		time.Sleep(20 * time.Second)
 		r, err := quickAdd.Call(testContext(t), cajun.NewPid(n, quickKind, "z"), &probev1.AddRequest{})
 		if err != nil || r.GetSum() != 1 {
 			t.Errorf("the sum of z is %d after 20 seconds, want 1: %v", r.GetSum(), err)

@@ -10,9 +10,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/task/attempt"
@@ -25,7 +25,7 @@ type outage struct {
 	runs []time.Time
 }
 
-func (w *world) outage() *outage {
+func (w *probes) outage() *outage {
 	o := &outage{away: true}
 	w.on("database", func(context.Context, *cajun.Self) error {
 		o.mu.Lock()
@@ -57,8 +57,8 @@ func exactly(ctx context.Context, to probev1cajun.CounterPid, r *probev1.AddRequ
 }
 
 // storedBy lists the ways to send a durable message with the default retry options.
-var storedBy = map[string]func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest){
-	"handler": func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
+var storedBy = map[string]func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest){
+	"handler": func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			return exactly(ctx, counterFrom(self, key(target)), r)
 		})
@@ -66,12 +66,12 @@ var storedBy = map[string]func(t *testing.T, w *world, sender, target probev1caj
 			t.Fatal(err)
 		}
 	},
-	"outside": func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
+	"outside": func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
 		if err := exactly(testContext(t), target, r); err != nil {
 			t.Fatal(err)
 		}
 	},
-	"timer": func(t *testing.T, w *world, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
+	"timer": func(t *testing.T, w *probes, sender, target probev1cajun.CounterPid, r *probev1.AddRequest) {
 		if err := cajun.Schedule(testContext(t), target.Note, r, cajun.Timer{Name: fmt.Sprint(r.GetAmount()), After: time.Second}); err != nil {
 			t.Fatal(err)
 		}
@@ -83,13 +83,13 @@ var storedBy = map[string]func(t *testing.T, w *world, sender, target probev1caj
 func TestRetriesDuringLongOutage(t *testing.T) {
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
-			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 				sender := w.counterOn(0, 1+owner, "sender")
 				target := w.counterOn(0, 2-owner, "target")
 				o := w.outage()
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "database"})
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 10})
-				during(2 * time.Minute)
+				time.Sleep(2 * time.Minute)
 				w.hasSum(t, target, 10)
 				l := w.deadLetters(t)
 				if way == "timer" {
@@ -107,7 +107,7 @@ func TestRetriesDuringLongOutage(t *testing.T) {
 					t.Errorf("the handler ran %d times in 2 hours, want 60 to 240", n)
 				}
 				o.end()
-				during(2*time.Minute + time.Second)
+				time.Sleep(2*time.Minute + time.Second)
 				w.hasSum(t, target, 11)
 				if l := w.deadLetters(t); len(l) != 0 {
 					t.Errorf("dead letters are left after the outage: %+v", l)
@@ -124,7 +124,7 @@ func TestMessagesWaitForActivation(t *testing.T) {
 	for name, err := range map[string]error{"error": errRehearsed, "deadline": context.DeadlineExceeded} {
 		for way, send := range storedBy {
 			t.Run(name+" "+way, func(t *testing.T) {
-				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+				fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 					sender := w.counterOn(0, 0, "sender")
 					target := w.counterOn(0, owner, "target")
 					var mu sync.Mutex
@@ -145,7 +145,7 @@ func TestMessagesWaitForActivation(t *testing.T) {
 					mu.Lock()
 					away = false
 					mu.Unlock()
-					during(2*time.Minute + time.Second)
+					time.Sleep(2*time.Minute + time.Second)
 					w.hasSum(t, target, 1)
 					if l := w.deadLetters(t); len(l) != 0 {
 						t.Errorf("the message has become a dead letter: %+v", l)
@@ -163,9 +163,8 @@ func TestRetriesEndAfterADay(t *testing.T) {
 	t.Parallel()
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 1)
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 1)
 				sender := counterFrom(w.Node(0), "sender")
 				target := counterFrom(w.Node(0), "target")
 				o := w.outage()
@@ -193,7 +192,7 @@ func TestRetriesEndAfterADay(t *testing.T) {
 				if err := w.Node(0).Resend(testContext(t), l[0]); err != nil {
 					t.Fatal(err)
 				}
-				during(time.Second)
+				time.Sleep(time.Second)
 				w.hasSum(t, target, 1)
 			})
 		})
@@ -203,7 +202,7 @@ func TestRetriesEndAfterADay(t *testing.T) {
 // TestRetryOptionsOfOneWayMethods checks that the pauses between runs of the handler follow the retry options of the
 // method.
 func TestRetryOptionsOfOneWayMethods(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		for way, send := range map[string]func(context.Context, probev1cajun.CounterPid, *probev1.AddRequest) error{
 			"outside": func(ctx context.Context, p probev1cajun.CounterPid, r *probev1.AddRequest) error {
 				return p.NoteSlow(cajun.WithLevel(ctx, guarantee.AtLeastOnce), r)
@@ -249,9 +248,8 @@ func TestManyFailingMessages(t *testing.T) {
 	t.Parallel()
 	for way, many := range map[string]int{"handler": rounds(40, 200), "outside": rounds(100, 300)} {
 		t.Run(way, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 2)
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 2)
 				target := w.counterOn(0, 1, "target")
 				o := w.outage()
 				bad := &probev1.AddRequest{Amount: 1, Script: "database"}
@@ -267,12 +265,12 @@ func TestManyFailingMessages(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				during(5 * time.Minute)
+				time.Sleep(5 * time.Minute)
 				if n := len(w.deadLetters(t)); n != many {
 					t.Fatalf("%d of %d messages are listed as dead letters", n, many)
 				}
 				before := len(o.times())
-				during(4 * time.Minute)
+				time.Sleep(4 * time.Minute)
 				most := 10
 				if way == "outside" { // the messages keep their order, so older ones get extra attempts before each retry
 					most = 5 * (1 + attempt.MaxExtraFailures)
@@ -281,10 +279,10 @@ func TestManyFailingMessages(t *testing.T) {
 					t.Errorf("%d runs of the handler in four minutes, want 2 to %d for each message", n, most)
 				}
 				storedBy[way](t, w, counterFrom(w.Node(0), senders[0]), target, &probev1.AddRequest{Amount: 10000})
-				during(time.Second)
+				time.Sleep(time.Second)
 				w.hasSum(t, target, 10000)
 				o.end()
-				during(2*time.Minute + 5*time.Second)
+				time.Sleep(2*time.Minute + 5*time.Second)
 				w.hasSum(t, target, 10000+int64(many))
 				if n := len(w.deadLetters(t)); n != 0 {
 					t.Errorf("%d dead letters are left", n)
@@ -295,7 +293,7 @@ func TestManyFailingMessages(t *testing.T) {
 }
 
 // sameShard returns the keys of n counters in the same shard.
-func (w *world) sameShard(n int) (keys []string) {
+func (w *probes) sameShard(n int) (keys []string) {
 	for i := 0; len(keys) < n; i++ {
 		if k := fmt.Sprint("sender-", i); placement.ShardOf(k, 64) == 7 {
 			keys = append(keys, k)
@@ -305,7 +303,7 @@ func (w *world) sameShard(n int) (keys []string) {
 }
 
 // hasSum checks the present sum of a counter.
-func (w *world) hasSum(t *testing.T, pid probev1cajun.CounterPid, sum int64) {
+func (w *probes) hasSum(t *testing.T, pid probev1cajun.CounterPid, sum int64) {
 	t.Helper()
 	r, err := pid.Get(testContext(t), &probev1.GetRequest{})
 	if err != nil || r.GetSum() != sum {
@@ -320,7 +318,7 @@ func TestResendAndDiscardDuringRetries(t *testing.T) {
 		for _, busy := range []bool{false, true} {
 			for _, what := range []string{"resend", "discard"} {
 				t.Run(fmt.Sprintf("%s of a message from %s, during an attempt %v", what, way, busy), func(t *testing.T) {
-					fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+					fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 						sender := w.counterOn(0, 0, "sender")
 						target := w.counterOn(0, owner, "target")
 						o := w.outage()
@@ -347,14 +345,14 @@ func TestResendAndDiscardDuringRetries(t *testing.T) {
 							}
 						}
 						done := async(func() (any, error) { return nil, action(testContext(t), l[0]) })
-						during(time.Second)
+						time.Sleep(time.Second)
 						if busy {
 							gate.release()
 						}
 						if err := (<-done).err; err != nil {
 							t.Fatal(err)
 						}
-						during(5 * time.Second)
+						time.Sleep(5 * time.Second)
 						w.hasSum(t, target, want)
 						w.Advance(10 * time.Minute)
 						w.hasSum(t, target, want)
@@ -362,7 +360,7 @@ func TestResendAndDiscardDuringRetries(t *testing.T) {
 							t.Errorf("dead letters are left: %+v", l)
 						}
 						storedBy[way](t, w, sender, target, &probev1.AddRequest{Amount: 10})
-						during(time.Second)
+						time.Sleep(time.Second)
 						w.hasSum(t, target, want+10)
 					})
 				})
@@ -387,7 +385,7 @@ func TestMessageIsRetriedAfterFailedCall(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				sender := w.counterOn(0, 0, "sender")
 				target := w.counterOn(0, owner, "target")
 				b := w.counterOn(0, 1, "b")
@@ -397,10 +395,10 @@ func TestMessageIsRetriedAfterFailedCall(t *testing.T) {
 					return err
 				})
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "call"})
-				during(time.Hour)
+				time.Sleep(time.Hour)
 				w.hasSum(t, b, 0)
 				o.end()
-				during(2*time.Minute + time.Second)
+				time.Sleep(2*time.Minute + time.Second)
 				w.hasSum(t, target, 1)
 				w.hasSum(t, b, 1)
 				if l := w.deadLetters(t); len(l) != 0 {
@@ -414,7 +412,7 @@ func TestMessageIsRetriedAfterFailedCall(t *testing.T) {
 // TestOrderAfterBusyReceiver checks two messages in order. The handler of the first one fails twice, and the receiver
 // is busy for minutes in between. The busy time does not count as a failure, so the second message must still wait.
 func TestOrderAfterBusyReceiver(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 1+owner, "b")
@@ -457,10 +455,10 @@ func TestOrderAfterBusyReceiver(t *testing.T) {
 		receive(t, "the first failure", failed)
 		call := async(func() (*probev1.AddReply, error) { return b.AddOnce(ctx, &probev1.AddRequest{Script: "call"}) })
 		receive(t, "the handler of c runs", gate.entered)
-		during(3 * time.Minute)
+		time.Sleep(3 * time.Minute)
 		gate.release()
 		receive(t, "the call", call)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		mu.Lock()
 		defer mu.Unlock()
 		if want := []string{"first", "first", "first", "second"}; !slices.Equal(runs, want) {

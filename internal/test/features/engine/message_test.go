@@ -10,13 +10,13 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // sumOf polls a counter until it has the wanted sum, because one-way calls take a while.
-func (w *world) sumOf(t testing.TB, pid probev1cajun.CounterPid, sum int64) {
+func (w *probes) sumOf(t testing.TB, pid probev1cajun.CounterPid, sum int64) {
 	t.Helper()
 	eventually(t, fmt.Sprintf("the sum of %v is %d", pid, sum), func() bool {
 		r, err := pid.Get(testContext(t), &probev1.GetRequest{})
@@ -31,7 +31,7 @@ func counterFrom(c cajun.Caller, key string) probev1cajun.CounterPid {
 // TestMessagesOfHandlers checks that stored messages of a handler arrive once and in order, on any node and from
 // actors with and without state.
 func TestMessagesOfHandlers(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		target := w.counterOn(0, 2, "target")
 		for i, sender := range []string{"counter", "echo"} {
@@ -73,7 +73,7 @@ func TestMessagesOfHandlers(t *testing.T) {
 
 // TestMessagesOfFailedTurns checks that a message is not sent if the turn that sends it fails.
 func TestMessagesOfFailedTurns(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		target := w.counterOn(0, 0, "target")
 		sender := w.counterOn(0, owner, "sender")
@@ -96,7 +96,7 @@ func TestMessagesOfFailedTurns(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.sumOf(t, target, 1)
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 		w.sumOf(t, target, 1)
 	})
 }
@@ -104,7 +104,7 @@ func TestMessagesOfFailedTurns(t *testing.T) {
 // TestMessagesFromOutside checks that a one-way call returns nil after it is stored. It takes effect even if its
 // owner is killed before that.
 func TestMessagesFromOutside(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		pid := w.counterOn(0, 1+owner, "target")
 		gate := w.hold("wait")
@@ -127,7 +127,7 @@ func TestMessagesFromOutside(t *testing.T) {
 // TestMessagesOutliveTheirSender kills the node of a sender before its messages are delivered. The next owner of the
 // sender must deliver them, without a call that loads the sender.
 func TestMessagesOutliveTheirSender(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		target := w.counterOn(0, owner, "target")
 		sender := w.counterOn(0, 2, "sender")
@@ -147,14 +147,14 @@ func TestMessagesOutliveTheirSender(t *testing.T) {
 		w.Kill(2)
 		gate.release()
 		w.sumOf(t, target, 5)
-		during(30 * time.Second)
+		time.Sleep(30 * time.Second)
 		w.sumOf(t, target, 5)
 	})
 }
 
 // TestTimers checks that a periodic timer calls its actor once for each due time, also after its node was killed.
 func TestTimers(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		pid := w.counterOn(0, 1+owner, "target")
 		if err := cajun.Schedule(ctx, pid.Note, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "tick", After: time.Second, Every: 10 * time.Second}); err != nil {
@@ -163,19 +163,19 @@ func TestTimers(t *testing.T) {
 		if err := cajun.Schedule(ctx, pid.NoteOnce, &probev1.AddRequest{Amount: 100}, cajun.Timer{Name: "once", After: 15 * time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		during(500 * time.Millisecond)
+		time.Sleep(500 * time.Millisecond)
 		w.sumOf(t, pid, 0)
-		during(time.Second)
+		time.Sleep(time.Second)
 		w.sumOf(t, pid, 1)
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 		w.sumOf(t, pid, 2)
 		w.Kill(1 + owner)
-		during(20 * time.Second)
+		time.Sleep(20 * time.Second)
 		w.sumOf(t, pid, 104)
 		if err := cajun.Unschedule(ctx, pid, "tick"); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, pid, 104)
 		ids := map[string]bool{}
 		for _, c := range w.calls() {
@@ -192,9 +192,8 @@ func TestTimers(t *testing.T) {
 // TestMessageOfInlineTurn checks a message of a fast actor whose caller runs the handler. The message must be stored
 // before the call returns.
 func TestMessageOfInlineTurn(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		pid := w.echoOn(0, 0, "a")
 		target := w.counterOn(0, 0, "target")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {

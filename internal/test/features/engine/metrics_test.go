@@ -2,7 +2,6 @@ package engine_test
 
 import (
 	"context"
-	"log/slog"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -11,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -40,9 +40,8 @@ func wantMetrics(t *testing.T, n *cajun.Node, want map[string]string) {
 // TestMetrics checks the metrics of calls, commits, timers, messages and shards.
 func TestMetrics(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2, harness.Quiet())
 		ctx := testContext(t)
 		there := w.counterOn(0, 1, "there")
 		w.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(200 * time.Millisecond); return nil })
@@ -95,19 +94,19 @@ func TestShardMetrics(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
 		name             string
-		end              func(*testing.T, *world)
+		end              func(*testing.T, *probes)
 		moved, recovered bool
 	}{
-		{"drain", func(t *testing.T, w *world) {
+		{"drain", func(t *testing.T, w *probes) {
 			if err := w.Node(1).Drain(testContext(t)); err != nil {
 				t.Fatal(err)
 			}
 		}, true, false},
-		{"kill", func(_ *testing.T, w *world) { w.Kill(1) }, false, true},
+		{"kill", func(_ *testing.T, w *probes) { w.Kill(1) }, false, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 2, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+				w := startProbes(t, 2, harness.Quiet())
 				c := w.counterOn(0, 1, "there")
 				before := metricsOf(t, w.Node(0))
 				test.end(t, w)

@@ -16,10 +16,9 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 )
@@ -41,11 +40,10 @@ func (s *stage) hostMoving() cajun.Option {
 // TestUndoneCallKeepsMovedState checks that an actor keeps the changes of its activation when its first call is undone.
 // Handlers must never see the stored state from before the activation.
 func TestUndoneCallKeepsMovedState(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		ctx := testContext(t)
 		s := newStage()
-		w := &world{Cluster: neutral.Start(t, 2, s.hostMoving()), stage: s, t: t}
+		w := &probes{World: harness.Start(t, 2, s.hostMoving()), stage: s}
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, 1, "b")
 		fails := func(ctx context.Context, self *cajun.Self) error {
@@ -87,11 +85,10 @@ func TestUndoneCallKeepsMovedState(t *testing.T) {
 // TestRetriedTurnKeepsMovedState checks that a turn that runs again, because another actor has changed, sees the
 // changes of the activation.
 func TestRetriedTurnKeepsMovedState(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		ctx := testContext(t)
 		s := newStage()
-		w := &world{Cluster: neutral.Start(t, 2, s.hostMoving()), stage: s, t: t}
+		w := &probes{World: harness.Start(t, 2, s.hostMoving()), stage: s}
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, 1, "b")
 		runs := 0
@@ -126,13 +123,13 @@ func (s *stage) refuses(key string) bool {
 
 // storedWith returns the number of stored counters with a label, and the sum of all versions.
 func (p *population) storedWith(label string) (actors int, versions uint64) {
-	p.t.Helper()
+	p.Helper()
 	store := engine.PartsOf(extend.Engine(p.Client())).Indexes().State
 	for n := range uint32(64) {
 		for after := ""; ; {
-			page, err := store.Scan(testContext(p.t), state.Shard{Kind: probev1cajun.CounterKind, Number: n}, after, 100)
+			page, err := store.Scan(testContext(p.TB), state.Shard{Kind: probev1cajun.CounterKind, Number: n}, after, 100)
 			if err != nil {
-				p.t.Fatal(err)
+				p.Fatal(err)
 			}
 			if len(page) == 0 {
 				break
@@ -142,9 +139,7 @@ func (p *population) storedWith(label string) (actors int, versions uint64) {
 				versions += stored.Version
 				record := new(statev1.ActorRecord)
 				counter := new(probev1.CounterState)
-				if err := errors.Join(proto.Unmarshal(stored.Record, record), proto.Unmarshal(record.GetState(), counter)); err != nil {
-					p.t.Fatal(err)
-				}
+				p.Must(errors.Join(proto.Unmarshal(stored.Record, record), proto.Unmarshal(record.GetState(), counter)))
 				if _, ok := counter.GetByLabel()[label]; ok {
 					actors++
 				}
@@ -156,26 +151,25 @@ func (p *population) storedWith(label string) (actors int, versions uint64) {
 
 // pass returns the latest pass over the counters.
 func (p *population) pass() *statev1.RefreshPass {
-	p.t.Helper()
-	all, err := engine.PartsOf(extend.Engine(p.Client())).Indexes().Status(testContext(p.t))
+	p.Helper()
+	all, err := engine.PartsOf(extend.Engine(p.Client())).Indexes().Status(testContext(p.TB))
 	if err != nil || len(all) != 1 {
-		p.t.Fatalf("the status of the kinds is %v (%v)", all, err)
+		p.Fatalf("the status of the kinds is %v (%v)", all, err)
 	}
 	return all[0].Pass
 }
 
 func (p *population) refresh() {
-	p.t.Helper()
-	if started, err := engine.PartsOf(extend.Engine(p.Client())).Indexes().Request(testContext(p.t), probev1cajun.CounterKind, false); err != nil || !started {
-		p.t.Fatalf("the refresh did not start: %v", err)
+	p.Helper()
+	if started, err := engine.PartsOf(extend.Engine(p.Client())).Indexes().Request(testContext(p.TB), probev1cajun.CounterKind, false); err != nil || !started {
+		p.Fatalf("the refresh did not start: %v", err)
 	}
 }
 
 // TestRefreshMovesValuesOfAllActors checks that a refresh activates every actor and stores what the activation has
 // changed, although nodes fail and join meanwhile. A second refresh writes nothing.
 func TestRefreshMovesValuesOfAllActors(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const actors = 2000
 		ctx := testContext(t)
 		p := populate(t)
@@ -216,8 +210,7 @@ func TestRefreshMovesValuesOfAllActors(t *testing.T) {
 // TestRefreshNamesActorsThatFail checks that a refresh goes on after the failure of an actor, names it, and ends after
 // the actor can be activated.
 func TestRefreshNamesActorsThatFail(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		ctx := testContext(t)
 		p := populate(t)
 		p.Add(p.hostMoving())

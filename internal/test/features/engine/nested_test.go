@@ -22,7 +22,7 @@ type step struct {
 }
 
 // chain makes handlers with this script call other counters, one after the other.
-func (w *world) chain(script string, steps ...step) {
+func (w *probes) chain(script string, steps ...step) {
 	w.on(script, func(ctx context.Context, self *cajun.Self) error {
 		for _, s := range steps {
 			if _, err := counterFrom(self, key(s.to)).AddOnce(ctx, s.request); err != nil {
@@ -36,7 +36,7 @@ func (w *world) chain(script string, steps ...step) {
 // TestForbiddenCallsOfHandlers checks that calls that a handler must not make are refused, and do not run. Examples
 // are writes of read-only methods and calls after the end of the turn.
 func TestForbiddenCallsOfHandlers(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		w.on("reader writes", func(ctx context.Context, self *cajun.Self) error {
@@ -71,7 +71,7 @@ func TestForbiddenCallsOfHandlers(t *testing.T) {
 		wantOutcome(t, counterFrom(w.Node(0), "b").NoteOnce(late, &probev1.AddRequest{}), guarantee.NotExecuted)
 		_, err = counterFrom(w.Node(0), "b").AddOnce(late, &probev1.AddRequest{})
 		wantOutcome(t, err, guarantee.NotExecuted)
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 		if n := w.runsOf("b"); n != 0 {
 			t.Errorf("%d refused calls ran, want 0", n)
 		}
@@ -80,7 +80,7 @@ func TestForbiddenCallsOfHandlers(t *testing.T) {
 
 // TestReadOnlyHandlersMayRead checks that a read-only handler may call read-only methods at any delivery level.
 func TestReadOnlyHandlersMayRead(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		w.on("read", func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, "b").Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{})
@@ -95,7 +95,7 @@ func TestReadOnlyHandlersMayRead(t *testing.T) {
 // TestCallThatOutlivesItsHandler checks a handler that returns while one of its goroutines still calls another actor.
 // The call is stored with the handler's turn or not at all. Both actors answer later calls.
 func TestCallThatOutlivesItsHandler(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 0, "b")
 		done := make(chan error, 10)
@@ -124,7 +124,7 @@ func TestCallThatOutlivesItsHandler(t *testing.T) {
 
 // TestManyCallsOfOneTurn checks that a handler may call the same actors often, also from several goroutines.
 func TestManyCallsOfOneTurn(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		w.on("often", func(ctx context.Context, self *cajun.Self) error {
 			errs := make(chan error, 60)
@@ -158,7 +158,7 @@ func TestManyCallsOfOneTurn(t *testing.T) {
 // TestGoroutinesOfHandlers checks that goroutines of a handler may still make calls when the handler returns. It
 // looks for deadlocks.
 func TestGoroutinesOfHandlers(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		x := w.echoOn(0, 1, "x")
 		b := w.counterOn(0, owner, "b")
@@ -178,7 +178,7 @@ func TestGoroutinesOfHandlers(t *testing.T) {
 
 // TestGoroutinesOfHandlersRace checks the same on all processors, for the race detector. It also lets handlers panic.
 func TestGoroutinesOfHandlersRace(t *testing.T) {
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	ctx := testContext(t)
 	var stray sync.WaitGroup
 	w.on("chain", func(ctx context.Context, self *cajun.Self) error {

@@ -14,9 +14,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
 )
@@ -27,10 +27,9 @@ func TestRepeatsGetStoredReply(t *testing.T) {
 	t.Parallel()
 	for _, script := range []string{"", "fail"} {
 		t.Run("script "+script, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				wire := newTap()
-				w := newWorld(t, 2, cajun.WithTransport(wire))
+				w := startProbes(t, 2, cajun.WithTransport(wire))
 				w.on("fail", func(context.Context, *cajun.Self) error { return errRehearsed })
 				pid := w.counterOn(0, 1, "a")
 				var answers [][]byte
@@ -70,10 +69,9 @@ func TestRepeatsGetStoredReply(t *testing.T) {
 // TestRepeatAfterPassivation lets an actor leave memory between an EXACTLY_ONCE call and its retry. The handler must
 // not run again.
 func TestRepeatAfterPassivation(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		wire := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(wire))
+		w := startProbes(t, 2, cajun.WithTransport(wire))
 		w.on("leave", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
 		stateful := w.counterOn(0, 1, "a")
 		stateless := w.echoOn(0, 1, "b")
@@ -116,7 +114,7 @@ func TestRepeatAfterPassivation(t *testing.T) {
 // TestRepeatOfRunningCall checks a retry that arrives while the handler still runs. The retry waits for this run, and
 // the handler does not run again.
 func TestRepeatOfRunningCall(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		pid := w.echoOn(0, owner, "a")
 		for level, call := range map[string]func(context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error){
 			"at least once": pid.EchoSure,
@@ -141,7 +139,7 @@ func TestRepeatOfRunningCall(t *testing.T) {
 // TestSharedIdempotencyKey makes two calls with the same idempotency key at the same time. The second call must
 // succeed although the first caller gives up.
 func TestSharedIdempotencyKey(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		w.on("patient", func(ctx context.Context, _ *cajun.Self) error {
 			select {
 			case <-ctx.Done():
@@ -173,7 +171,7 @@ func TestSharedIdempotencyKey(t *testing.T) {
 
 // TestIdempotencyKeyIsPerMethod uses one idempotency key for two methods of an actor. Both calls must take effect.
 func TestIdempotencyKeyIsPerMethod(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		w.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(3 * time.Second); return nil })
 		pid := w.counterOn(0, owner, "a")
 		other := async(func() (*probev1.AddReply, error) {
@@ -194,9 +192,8 @@ func TestIdempotencyKeyIsPerMethod(t *testing.T) {
 // TestIdempotent repeats a call with an idempotency key on all nodes, while nodes are killed and drained. Each repeat
 // gets the first reply. A repeat with other arguments is refused.
 func TestIdempotent(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 3)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 3)
 		pid := w.counterOn(0, 1, "a")
 		labels := map[string]int64{}
 		for i := range int64(50) {
@@ -219,8 +216,7 @@ func TestIdempotent(t *testing.T) {
 				time.Sleep(10 * time.Second) // the actor leaves memory
 			}
 			if round == 2 {
-				w.Kill(1)
-				w.Restart(1)
+				w.Crash(1)
 			}
 			if round == 3 {
 				if err := w.Node(w.Owner(pid)).Drain(testContext(t)); err != nil {
@@ -255,10 +251,9 @@ func TestIdempotent(t *testing.T) {
 // TestLateFrameOfAbandonedCall delivers a request after its caller has given up and made another call. The late
 // request must not run.
 func TestLateFrameOfAbandonedCall(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		wire := newTap()
-		w := newWorld(t, 3, cajun.WithTransport(wire))
+		w := startProbes(t, 3, cajun.WithTransport(wire))
 		pid := w.counterOn(0, 1, "a")
 		var stale *link.Request
 		wire.watch(func(_ string, f link.Frame) bool {
@@ -305,10 +300,9 @@ func TestLateFrameOfAbandonedCall(t *testing.T) {
 // TestLimitOfUnfinishedCalls makes one more EXACTLY_ONCE call than an actor accepts unfinished ones from a caller.
 // The last call waits at the caller's node.
 func TestLimitOfUnfinishedCalls(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		wire := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(wire))
+		w := startProbes(t, 2, cajun.WithTransport(wire))
 		pid := w.echoOn(0, 1, "a")
 		other := w.echoOn(0, 1, "b")
 		sent := map[uint64]bool{}
@@ -354,9 +348,8 @@ func TestExactlyOnceDuringFailures(t *testing.T) {
 	t.Parallel()
 	for seed := range seed.Range(t, 3) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 4)
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 4)
 				w.Faults(link.Faults{Seed: seed, Loss: 0.05, Duplicate: 0.1, Reorder: 0.1, Delay: 3 * time.Millisecond})
 				const callers, actors = 4, 5 // a mailbox has room for all callers
 				var acknowledged [actors]atomic.Int64
@@ -419,10 +412,9 @@ func TestExactlyOnceDuringFailures(t *testing.T) {
 // TestOutcomesCoverAllAttempts drops the reply to one attempt, and lets the next attempt be refused. The outcome must
 // be MaybeExecuted, because the first attempt may have run.
 func TestOutcomesCoverAllAttempts(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		wire := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(wire))
+		w := startProbes(t, 2, cajun.WithTransport(wire))
 		pid := w.echoOn(0, 1, "a")
 		lost := 0
 		wire.watch(func(_ string, f link.Frame) bool {

@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -29,7 +29,7 @@ func stores(t testing.TB) cajun.Option {
 	s := memstate.New()
 	t.Cleanup(func() { m.Close(); s.Close() })
 	return cajun.Options(cajun.WithMetadata(m), cajun.WithState(s), cajun.WithTransport(memlink.NewNetwork().Transport()),
-		cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		harness.Quiet())
 }
 
 type wrongHook struct{ *echo }
@@ -236,7 +236,7 @@ func TestExactlyOnceNeedsStateStore(t *testing.T) {
 	t.Parallel()
 	kind := &cajun.Kind{Name: "probe.v1.Plain", Shards: 1}
 	m := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{})
-	nodes := neutral.Start(t, 1, cajun.WithState(nil), cajun.Host(kind, func(*cajun.Self) (*struct{}, error) { return new(struct{}), nil },
+	nodes := harness.Start(t, 1, cajun.WithState(nil), cajun.Host(kind, func(*cajun.Self) (*struct{}, error) { return new(struct{}), nil },
 		cajun.Handle(m, func(*struct{}, context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error) {
 			return &probev1.EchoReply{}, nil
 		})))

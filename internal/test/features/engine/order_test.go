@@ -14,14 +14,14 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // slowly makes handlers with the script "slow" take 30 ms, so that later messages have to wait.
-func (w *world) slowly() {
+func (w *probes) slowly() {
 	w.on("slow", func(ctx context.Context, _ *cajun.Self) error {
 		select {
 		case <-time.After(30 * time.Millisecond):
@@ -70,9 +70,8 @@ func TestProgramOrderOfActors(t *testing.T) {
 	t.Parallel()
 	for name, look := range readers {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
-				w := newWorld(t, 3)
+			harness.FakeTime(t, func(t *testing.T) {
+				w := startProbes(t, 3)
 				w.slowly()
 				client := w.Client()
 				auction := counterFrom(client, "auction")
@@ -118,12 +117,12 @@ func TestProgramOrderOfActors(t *testing.T) {
 }
 
 // replace drains or kills a node, and starts it again.
-func (w *world) replace(i int, orderly bool) {
-	w.t.Helper()
+func (w *probes) replace(i int, orderly bool) {
+	w.Helper()
 	if !orderly {
 		w.Kill(i)
-	} else if err := w.Node(i).Drain(testContext(w.t)); err != nil {
-		w.t.Fatal(err)
+	} else if err := w.Node(i).Drain(testContext(w.TB)); err != nil {
+		w.Fatal(err)
 	}
 	w.Restart(i)
 }
@@ -134,7 +133,7 @@ func TestProgramOrderOfCallers(t *testing.T) {
 	t.Parallel()
 	for name, look := range readers {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 				w.slowly()
 				ctx := testContext(t)
 				pid := w.counterOn(0, owner, "target")
@@ -164,7 +163,7 @@ func TestProgramOrderOfCallers(t *testing.T) {
 
 // TestProgramOrderOfDynamicCalls checks the same for calls without generated code.
 func TestProgramOrderOfDynamicCalls(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		w.slowly()
 		ctx := testContext(t)
 		pid := w.counterOn(0, owner, "target")
@@ -197,7 +196,7 @@ func TestProgramOrderOfDynamicCalls(t *testing.T) {
 // TestCallsPassFailingMessages checks that a call waits only for the first attempt of an earlier message, and not for
 // its retries.
 func TestCallsPassFailingMessages(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 2, "a")
 		b := w.counterOn(0, owner, "b")
@@ -235,9 +234,8 @@ func TestCallsPassFailingMessages(t *testing.T) {
 // TestErrorOfCallBehindBlockedMessage checks a call whose target cannot be reached. Its error must mention the
 // earlier message, and the reason why this message cannot be delivered.
 func TestErrorOfCallBehindBlockedMessage(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 3)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 3)
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 2, "b")
@@ -276,7 +274,7 @@ func TestErrorOfCallBehindBlockedMessage(t *testing.T) {
 // TestMessageHandlerCallsSender checks an actor that waits for its message while the handler of the message calls the
 // actor back. There must be no deadlock.
 func TestMessageHandlerCallsSender(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		for level, call := range map[string]func(probev1cajun.CounterPid, context.Context, *probev1.AddRequest) (*probev1.AddReply, error){
 			"once": probev1cajun.CounterPid.AddOnce, "sure": probev1cajun.CounterPid.AddSure, "most": probev1cajun.CounterPid.Add,
@@ -287,7 +285,7 @@ func TestMessageHandlerCallsSender(t *testing.T) {
 				return counterFrom(self, key(b)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "back"})
 			})
 			w.on("back", func(ctx context.Context, self *cajun.Self) error {
-				during(5 * time.Millisecond) // until the next turn of the sender has begun
+				time.Sleep(5 * time.Millisecond) // until the next turn of the sender has begun
 				_, err := counterFrom(self, key(a)).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
 				return err
 			})
@@ -312,7 +310,7 @@ func TestMessageHandlerCallsSender(t *testing.T) {
 // TestActorsSendAndCallEachOther checks two actors that first send messages to each other and then call each other.
 // No call may wait long.
 func TestActorsSendAndCallEachOther(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		w.slowly()
 		ctx := testContext(t)
 		pids := []probev1cajun.CounterPid{w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b")}
@@ -348,7 +346,7 @@ func TestActorsSendAndCallEachOther(t *testing.T) {
 // TestCallBehindManyMessages sends more messages than a receiver accepts unfinished ones from a shard, and then calls
 // the receiver. The messages must be finished although the sender waits in its turn.
 func TestCallBehindManyMessages(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		b := w.counterOn(0, owner, "b")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
@@ -380,7 +378,7 @@ func TestCallBehindManyMessages(t *testing.T) {
 // TestMessageHandlerWithSlowCall checks a message whose handler calls an actor that does not reply in time. The
 // message is retried, and takes effect once.
 func TestMessageHandlerWithSlowCall(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		b := w.counterOn(0, owner, "b")
 		c := w.counterOn(0, 2, "c")
@@ -395,11 +393,11 @@ func TestMessageHandlerWithSlowCall(t *testing.T) {
 			t.Fatal(err)
 		}
 		receive(t, "the handler of c runs", gate.entered)
-		during(200 * time.Millisecond)
+		time.Sleep(200 * time.Millisecond)
 		w.hasSoon(t, b, 0)
 		gate.release()
 		w.sumOf(t, c, 1)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, b, 1)
 		w.sumOf(t, c, 1)
 	})
@@ -409,7 +407,7 @@ func TestMessageHandlerWithSlowCall(t *testing.T) {
 // the message that the other handler works on. The messages must still take effect once.
 func TestMessageHandlersCallEachOther(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		pids := []probev1cajun.CounterPid{w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b")}
 		c := w.counterOn(0, 0, "c")
@@ -421,7 +419,7 @@ func TestMessageHandlersCallEachOther(t *testing.T) {
 				if _, err := counterFrom(self, key(c)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 					return err
 				}
-				during(50 * time.Millisecond) // until the other handler has begun
+				time.Sleep(50 * time.Millisecond) // until the other handler has begun
 				// The handler ignores the error of a deadlock.
 				_, _ = counterFrom(self, key(pids[other])).AddOnce(ctx, &probev1.AddRequest{})
 				return nil
@@ -432,7 +430,7 @@ func TestMessageHandlersCallEachOther(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		during(5 * time.Minute)
+		time.Sleep(5 * time.Minute)
 		w.sumOf(t, pids[0], 1)
 		w.sumOf(t, pids[1], 1)
 		w.sumOf(t, c, 2)

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // echoOutside calls Echo as if its proto file declared AT_MOST_ONCE, so the call is outside of its caller's transaction.
@@ -20,9 +20,8 @@ func echoOutside(ctx context.Context, from cajun.Caller, key, text string) (*pro
 
 // TestUndeclaredDynamicCallJoins calls a stateless actor through its descriptor, from a host and from a node that has only its schema.
 func TestUndeclaredDynamicCallJoins(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		ctx := testContext(t)
 		payee := w.counterOn(0, 0, "payee")
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {

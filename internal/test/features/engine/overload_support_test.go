@@ -15,7 +15,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -76,22 +76,21 @@ const (
 	capacity = int(time.Second / perActor)
 )
 
-// narrowWorld runs f in fake time with a store that is still fast. In the end, nothing may keep its admission.
-func narrowWorld(t *testing.T, nodes int, f func(t *testing.T, w *world, s *narrowStore)) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+// withNarrowStore runs f in fake time with a store that is still fast. In the end, nothing may keep its admission.
+func withNarrowStore(t *testing.T, nodes int, f func(t *testing.T, w *probes, s *narrowStore)) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := &narrowStore{busy: make(chan struct{}, 1)}
-		w := newWorld(t, nodes, cajun.WithState(s.wrap(memstate.New())), hostClerk())
+		w := startProbes(t, nodes, cajun.WithState(s.wrap(memstate.New())), hostClerk())
 		for i := range 512 { // claims the shards
 			if _, err := counterFrom(w.Node(0), fmt.Sprint("claim", i)).Get(t.Context(), nothing()); err != nil {
 				t.Fatal(err)
 			}
 		}
-		during(3 * balanceTime)
+		time.Sleep(3 * balanceTime)
 		f(t, w, s)
 		s.commit.Store(0)
 		s.load.Store(0)
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 		for i := range w.Size() {
 			if n := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Admitted(); n != 0 {
 				t.Errorf("node %d still counts %d pieces of work", i, n)
@@ -104,7 +103,7 @@ func narrowWorld(t *testing.T, nodes int, f func(t *testing.T, w *world, s *narr
 type clerk struct{}
 
 func (*clerk) serve(_ context.Context, r *wrapperspb.Int64Value) (*wrapperspb.Int64Value, error) {
-	during(time.Duration(r.GetValue()))
+	time.Sleep(time.Duration(r.GetValue()))
 	return r, nil
 }
 
@@ -119,7 +118,7 @@ func hostClerk() cajun.Option {
 }
 
 // callClerk makes a call that takes the clerk with this key some time.
-func (w *world) callClerk(ctx context.Context, key string, takes time.Duration) error {
+func (w *probes) callClerk(ctx context.Context, key string, takes time.Duration) error {
 	_, err := clerkServe.Call(ctx, cajun.NewPid(w.Node(0), clerkKind, key), wrapperspb.Int64(int64(takes)))
 	return err
 }
@@ -158,7 +157,7 @@ func (l load) run(t *testing.T) *loadResult {
 			err := l.call(ctx, i)
 			r.add(err, time.Since(began), time.Now().Before(end) && time.Until(end) <= l.lasts-time.Second)
 		})
-		during(time.Second / time.Duration(l.perSecond))
+		time.Sleep(time.Second / time.Duration(l.perSecond))
 	}
 	calls.Wait()
 	return r

@@ -17,6 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -41,14 +42,14 @@ var overloads = []struct {
 	name          string
 	nodes, actors int
 	loads         bool
-	call          func(ctx context.Context, w *world, key string) error
+	call          func(ctx context.Context, w *probes, key string) error
 }{
-	{"commits", 1, 1, false, func(ctx context.Context, w *world, key string) error { return addTo(ctx, w.Node(0), key, "") }},
-	{"loads", 1, 1, true, func(ctx context.Context, w *world, key string) error { return addTo(ctx, w.Node(0), key, "") }},
-	{"commits of two nodes", 2, 1, false, func(ctx context.Context, w *world, key string) error { return addTo(ctx, w.Node(0), key, "") }},
-	{"commits of transactions", 2, 2, false, func(ctx context.Context, w *world, key string) error { return addTo(ctx, w.Node(0), key, "pair") }},
-	{"loads of transactions", 2, 2, true, func(ctx context.Context, w *world, key string) error { return addTo(ctx, w.Node(0), key, "pair") }},
-	{"Atomically", 2, 2, false, func(ctx context.Context, w *world, key string) error {
+	{"commits", 1, 1, false, func(ctx context.Context, w *probes, key string) error { return addTo(ctx, w.Node(0), key, "") }},
+	{"loads", 1, 1, true, func(ctx context.Context, w *probes, key string) error { return addTo(ctx, w.Node(0), key, "") }},
+	{"commits of two nodes", 2, 1, false, func(ctx context.Context, w *probes, key string) error { return addTo(ctx, w.Node(0), key, "") }},
+	{"commits of transactions", 2, 2, false, func(ctx context.Context, w *probes, key string) error { return addTo(ctx, w.Node(0), key, "pair") }},
+	{"loads of transactions", 2, 2, true, func(ctx context.Context, w *probes, key string) error { return addTo(ctx, w.Node(0), key, "pair") }},
+	{"Atomically", 2, 2, false, func(ctx context.Context, w *probes, key string) error {
 		return cajun.Atomically(ctx, w.Node(0), func(ctx context.Context) error {
 			if err := addTo(ctx, w.Node(0), key, ""); err != nil {
 				return err
@@ -67,7 +68,7 @@ func TestOverload(t *testing.T) {
 				continue
 			}
 			t.Run(fmt.Sprint(o.name, "/", times), func(t *testing.T) {
-				narrowWorld(t, o.nodes, func(t *testing.T, w *world, s *narrowStore) {
+				withNarrowStore(t, o.nodes, func(t *testing.T, w *probes, s *narrowStore) {
 					w.on("pair", func(ctx context.Context, self *cajun.Self) error { return addTo(ctx, w.Node(0), self.Key()+"'", "") })
 					if o.loads {
 						s.load.Store(int64(perActor))
@@ -96,7 +97,7 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	for nodes := 1; nodes <= 2; nodes++ {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
-			narrowWorld(t, nodes, func(t *testing.T, w *world, s *narrowStore) {
+			withNarrowStore(t, nodes, func(t *testing.T, w *probes, s *narrowStore) {
 				callers := rounds(1000, 10_000)
 				// The default timeout is 30 s. Two nodes need more room, because they get only about equal parts of the store.
 				s.commit.Store(int64(24 * time.Second / time.Duration(callers*nodes)))
@@ -115,7 +116,7 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 		})
 	}
 	t.Run("beside an overload", func(t *testing.T) {
-		narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+		withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 			s.commit.Store(int64(perActor))
 			patient := adding(w.Node(0), "patient", capacity/4, 4*time.Second)
 			patient.timeout = 30 * time.Second
@@ -132,7 +133,7 @@ func TestCallersWithTimeAreNotRefused(t *testing.T) {
 // TestOutageRefusesNoPatientCallers checks that callers with time wait for the end of an outage, while others are refused.
 func TestOutageRefusesNoPatientCallers(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 		const outage = 20 * time.Second
 		patient := adding(w.Node(0), "patient", 20, outage)
 		patient.timeout = 30 * time.Second
@@ -148,20 +149,20 @@ func TestOutageRefusesNoPatientCallers(t *testing.T) {
 
 // TestBatchLeavesRoom checks that calls with a short timeout succeed while a batch job with much time fills the store.
 func TestBatchLeavesRoom(t *testing.T) {
-	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 		s.commit.Store(int64(perActor / 2))
 		users := adding(w.Node(0), "user", 40, 5*time.Second)
 		batch := adding(w.Node(0), "batch", 1500, time.Second)
 		users.timeout = 250 * time.Millisecond
 		batch.timeout = time.Minute
-		users.beside(t, func() { during(time.Second); batch.run(t).wantAllGood(t, "the batch", time.Minute) }).wantAllGood(t, "users", time.Second)
+		users.beside(t, func() { time.Sleep(time.Second); batch.run(t).wantAllGood(t, "the batch", time.Minute) }).wantAllGood(t, "users", time.Second)
 	})
 }
 
 // TestQueriesDuringOverload checks that a flood of queries keeps the capacity of the store for them.
 func TestQueriesDuringOverload(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 		s.load.Store(int64(perActor))
 		l := load{3 * capacity, 4 * time.Second, time.Second, func(ctx context.Context, _ int) error {
 			_, _, err := probev1cajun.CountersByKey(w.Node(0)).Page(ctx, "")
@@ -175,7 +176,7 @@ func TestQueriesDuringOverload(t *testing.T) {
 
 // TestRefusalAfterResend checks that a refused call has the outcome NotExecuted, although it was sent again while it waited.
 func TestRefusalAfterResend(t *testing.T) {
-	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 		client := w.Client()
 		s.commit.Store(int64(perActor))
 		l := adding(client, "", 20*capacity, 250*time.Millisecond)
@@ -188,9 +189,8 @@ func TestRefusalAfterResend(t *testing.T) {
 
 // TestRetryOutlivesRefusalOfEarlierCall repeats the key of a call that has timed out, and still waits in a deep mailbox.
 func TestRetryOutlivesRefusalOfEarlierCall(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		client := newWorld(t, 1, hostClerk()).Client()
+	harness.FakeTime(t, func(t *testing.T) {
+		client := startProbes(t, 1, hostClerk()).Client()
 		call := func(ctx context.Context, takes, timeout time.Duration) error {
 			ctx, cancel := context.WithTimeout(ctx, timeout)
 			defer cancel()
@@ -203,7 +203,7 @@ func TestRetryOutlivesRefusalOfEarlierCall(t *testing.T) {
 			for range calls {
 				others.Go(func() { _ = call(t.Context(), takes, time.Minute) })
 			}
-			during(time.Second)
+			time.Sleep(time.Second)
 		}
 
 		begin(200, 4*time.Millisecond) // the node learns the usual time
@@ -220,16 +220,16 @@ func TestRetryOutlivesRefusalOfEarlierCall(t *testing.T) {
 // TestCallerRefusesForFullNode checks that a node sends an overloaded one hardly more calls than that can finish.
 func TestCallerRefusesForFullNode(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 		client := w.Client()
 		node := engine.PartsOf(extend.Engine(w.Node(0))).Actors()
 		s.commit.Store(int64(perActor))
 		var early, late uint64
 		refused := func() uint64 { return node.Lanes()[0].Refused["commits"] }
 		r := adding(client, "", 8*capacity, 5*time.Second).beside(t, func() {
-			during(2 * time.Second)
+			time.Sleep(2 * time.Second)
 			early = refused()
-			during(2 * time.Second)
+			time.Sleep(2 * time.Second)
 			late = refused()
 		})
 		if r.steady < 4*capacity*9/10 || int(late-early) > 3*capacity {
@@ -242,8 +242,8 @@ func TestCallerRefusesForFullNode(t *testing.T) {
 // TestBlockedHandlersAreNoOverload checks that any number of handlers can wait for something else at the same time.
 func TestBlockedHandlersAreNoOverload(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
-		w.on("slow", func(context.Context, *cajun.Self) error { during(900 * time.Millisecond); return nil })
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, _ *narrowStore) {
+		w.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(900 * time.Millisecond); return nil })
 		l := adding(w.Node(0), "", 1000, 2*time.Second)
 		l.call = func(ctx context.Context, i int) error { return addTo(ctx, w.Node(0), fmt.Sprint(i), "slow") }
 		l.run(t).wantAllGood(t, "slow handlers", 910*time.Millisecond)
@@ -253,24 +253,24 @@ func TestBlockedHandlersAreNoOverload(t *testing.T) {
 // TestOthersAreNotRefused checks that the calls of other methods and actors succeed beside a flood.
 func TestOthersAreNotRefused(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	floods := map[string]func(ctx context.Context, w *world, i int) error{
-		"another method": func(ctx context.Context, w *world, i int) error {
+	floods := map[string]func(ctx context.Context, w *probes, i int) error{
+		"another method": func(ctx context.Context, w *probes, i int) error {
 			_, err := counterFrom(w.Node(0), fmt.Sprint("flood", i)).Add(ctx, &probev1.AddRequest{Amount: 1})
 			return err
 		},
-		"a slow kind": func(ctx context.Context, w *world, i int) error {
+		"a slow kind": func(ctx context.Context, w *probes, i int) error {
 			return w.callClerk(ctx, fmt.Sprint(i%200), 700*time.Millisecond)
 		},
-		"a busy actor": func(ctx context.Context, w *world, _ int) error { return addTo(ctx, w.Node(0), "busy", "slow") },
-		"transactions with a busy actor": func(ctx context.Context, w *world, i int) error {
+		"a busy actor": func(ctx context.Context, w *probes, _ int) error { return addTo(ctx, w.Node(0), "busy", "slow") },
+		"transactions with a busy actor": func(ctx context.Context, w *probes, i int) error {
 			return addTo(ctx, w.Node(0), fmt.Sprint("flood", i), "call busy")
 		},
 	}
 	for name, call := range floods {
 		t.Run(name, func(t *testing.T) {
-			narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+			withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 				s.commit.Store(int64(perActor))
-				w.on("slow", func(context.Context, *cajun.Self) error { during(700 * time.Millisecond); return nil })
+				w.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(700 * time.Millisecond); return nil })
 				w.on("call busy", func(ctx context.Context, _ *cajun.Self) error { return w.callClerk(ctx, "busy", 50*time.Millisecond) })
 				flood := load{3 * capacity, 4 * time.Second, time.Second, func(ctx context.Context, i int) error { return call(ctx, w, i) }}
 				r := flood.beside(t, func() {
@@ -291,7 +291,7 @@ func TestBusyActorKeepsItsCapacity(t *testing.T) {
 	const turn, seconds = 10 * time.Millisecond, 6
 	for _, inTransaction := range []bool{false, true} {
 		t.Run(fmt.Sprint("in a transaction: ", inTransaction), func(t *testing.T) {
-			narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
+			withNarrowStore(t, 1, func(t *testing.T, w *probes, _ *narrowStore) {
 				callBusy := func(ctx context.Context, _ int) error { return w.callClerk(ctx, "busy", turn) }
 				l := load{300, seconds * time.Second, time.Second, callBusy}
 				if inTransaction {
@@ -311,14 +311,14 @@ func TestFloodedActor(t *testing.T) {
 	const turn = 25 * time.Millisecond
 	for _, level := range []guarantee.Level{guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
 		t.Run(level.String(), func(t *testing.T) {
-			narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
+			withNarrowStore(t, 1, func(t *testing.T, w *probes, _ *narrowStore) {
 				to := func(key string) func(context.Context, int) error {
 					return func(ctx context.Context, _ int) error { return w.callClerk(cajun.WithLevel(ctx, level), key, turn) }
 				}
 				w.on("call busy", func(ctx context.Context, _ *cajun.Self) error { return w.callClerk(ctx, "busy", 0) })
 				nested := func(ctx context.Context, i int) error { return addTo(ctx, w.Node(0), fmt.Sprint(i), "call busy") }
 				r := load{400, 5 * time.Second, time.Second, to("busy")}.beside(t, func() {
-					during(2 * time.Second)
+					time.Sleep(2 * time.Second)
 					load{10, time.Second / 2, time.Second, nested}.run(t).wantAllGood(t, "transactions", 3*turn)
 					load{100, time.Second / 4, time.Second, to("other")}.run(t).wantAllGood(t, "another actor", time.Second)
 					load{10, time.Second / 2, time.Minute, to("busy")}.run(t).wantAllGood(t, "callers with time", time.Second)
@@ -326,7 +326,7 @@ func TestFloodedActor(t *testing.T) {
 				if r.steady < int(4*time.Second/turn)*9/10 || r.quickly < r.refused*3/4 {
 					t.Errorf("%v, want 90 %% of the capacity, and most refusals at once", r)
 				}
-				during(turn)
+				time.Sleep(turn)
 				load{100, time.Second / 4, time.Second, to("busy")}.run(t).wantAllGood(t, "a burst after the flood", time.Second)
 			})
 		})
@@ -339,7 +339,7 @@ func TestDueWorkSharesTheNode(t *testing.T) {
 	const due = 5 * capacity
 	for _, name := range []string{"timers", "timers of cold actors", "messages"} {
 		t.Run(name, func(t *testing.T) {
-			narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+			withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 				var ran atomic.Int64
 				w.on("count", func(context.Context, *cajun.Self) error { ran.Add(1); return nil })
 				w.on("due", func(ctx context.Context, self *cajun.Self) error {
@@ -357,7 +357,7 @@ func TestDueWorkSharesTheNode(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				during(midnight.Sub(w.now()) - time.Second)
+				time.Sleep(midnight.Sub(w.now()) - time.Second)
 				narrow := &s.commit
 				if name == "timers of cold actors" {
 					narrow = &s.load
@@ -371,7 +371,7 @@ func TestDueWorkSharesTheNode(t *testing.T) {
 				if n := int(ran.Load() - before); n < 3*capacity/15 || r.good < 3*capacity/8 {
 					t.Errorf("%d ran beside these calls: %v", n, r)
 				}
-				during(20 * time.Second)
+				time.Sleep(20 * time.Second)
 				if int(ran.Load()) != due {
 					t.Errorf("%d have run, want %d", ran.Load(), due)
 				}
@@ -381,7 +381,7 @@ func TestDueWorkSharesTheNode(t *testing.T) {
 }
 
 // fullLane makes the calls of two methods wait for their admission for several seconds. The result waits for the end of that.
-func fullLane(t *testing.T, w *world, s *narrowStore) (wait func()) {
+func fullLane(t *testing.T, w *probes, s *narrowStore) (wait func()) {
 	s.commit.Store(int64(perActor))
 	var all sync.WaitGroup
 	for i := range 5 * capacity {
@@ -394,13 +394,13 @@ func fullLane(t *testing.T, w *world, s *narrowStore) (wait func()) {
 			t.Fatal(err)
 		}
 	}
-	during(500 * time.Millisecond)
+	time.Sleep(500 * time.Millisecond)
 	return all.Wait
 }
 
 // TestRunningWorkGoesFirst checks that the call of a handler overtakes calls that wait for their admission, but no message.
 func TestRunningWorkGoesFirst(t *testing.T) {
-	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 		var order []string
 		for _, name := range []string{"new call", "message", "nested call"} {
 			w.on(name, func(context.Context, *cajun.Self) error { order = append(order, name); return nil })
@@ -408,7 +408,7 @@ func TestRunningWorkGoesFirst(t *testing.T) {
 		w.on("root", func(ctx context.Context, _ *cajun.Self) error { return addTo(ctx, w.Node(0), "a", "nested call") })
 		wait := fullLane(t, w, s)
 		newCall := async(func() (bool, error) { return true, addTo(t.Context(), w.Node(0), "a", "new call") })
-		during(time.Millisecond)
+		time.Sleep(time.Millisecond)
 		if err := counterFrom(w.Node(0), "a").Note(t.Context(), &probev1.AddRequest{Amount: 1, Script: "message"}); err != nil {
 			t.Fatal(err)
 		}
@@ -427,14 +427,14 @@ func TestRunningWorkGoesFirst(t *testing.T) {
 // TestGoneCallersBeginNothing checks that a call whose caller leaves while it waits for its admission costs no load and no turn.
 func TestGoneCallersBeginNothing(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	narrowWorld(t, 1, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 		loads := s.loads.Load()
 		wait := fullLane(t, w, s)
 		ctx, cancel := context.WithCancel(t.Context())
 		time.AfterFunc(time.Second, cancel)
 		err := addTo(ctx, w.Node(0), "a", "")
 		wait()
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 		if loads = s.loads.Load() - loads; err == nil || w.runsOf("a") != 0 || int(loads) != 10*capacity {
 			t.Errorf("got %v after %d runs and %d loads", err, w.runsOf("a"), loads)
 		}
@@ -443,7 +443,7 @@ func TestGoneCallersBeginNothing(t *testing.T) {
 
 // TestDrainDuringOverload checks that a node hands over its shards while calls and timers wait for their admission.
 func TestDrainDuringOverload(t *testing.T) {
-	narrowWorld(t, 2, func(t *testing.T, w *world, s *narrowStore) {
+	withNarrowStore(t, 2, func(t *testing.T, w *probes, s *narrowStore) {
 		wait := fullLane(t, w, s)
 		began := time.Now()
 		if err := w.Node(1).Drain(t.Context()); err != nil || time.Since(began) > 3*time.Second {
@@ -456,7 +456,7 @@ func TestDrainDuringOverload(t *testing.T) {
 // TestFloodEndsBesideSteadyCallers has callers who wait for their replies, and so never leave the actor idle. All of them have time.
 func TestFloodEndsBesideSteadyCallers(t *testing.T) {
 	const turn = 25 * time.Millisecond
-	narrowWorld(t, 1, func(t *testing.T, w *world, _ *narrowStore) {
+	withNarrowStore(t, 1, func(t *testing.T, w *probes, _ *narrowStore) {
 		call := func(ctx context.Context, _ int) error { return w.callClerk(ctx, "busy", turn) }
 		var refused atomic.Int64
 		var callers sync.WaitGroup
@@ -469,22 +469,22 @@ func TestFloodEndsBesideSteadyCallers(t *testing.T) {
 					ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 					if call(ctx, 0) != nil {
 						refused.Add(1)
-						during(10 * turn)
+						time.Sleep(10 * turn)
 					}
 					cancel()
 				}
 			})
 		}
-		during(2 * time.Second)
+		time.Sleep(2 * time.Second)
 		if refused.Load() > 0 {
 			t.Fatalf("%d calls were refused before the flood", refused.Load())
 		}
 		if r := (load{400, time.Second / 4, time.Second, call}).run(t); r.refused == 0 {
 			t.Fatalf("the actor was not flooded: %v", r)
 		}
-		during(15 * time.Second)
+		time.Sleep(15 * time.Second)
 		refused.Store(0)
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 		if refused.Load() > 0 {
 			t.Errorf("%d calls were refused long after the flood", refused.Load())
 		}

@@ -13,9 +13,9 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -24,7 +24,7 @@ import (
 // TestPause checks that a paused cluster runs calls, but no timers and stored messages, also after its nodes were
 // killed. After the end of the pause, each of them runs once.
 func TestPause(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := t.Context()
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 1, "b")
@@ -81,11 +81,11 @@ func TestPause(t *testing.T) {
 			t.Fatal(err)
 		}
 		call("call b") // although an earlier message to b was not handled
-		during(time.Hour)
+		time.Sleep(time.Hour)
 		w.Kill(1)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.Restart(1)
-		during(time.Hour)
+		time.Sleep(time.Hour)
 		call("call b")
 		if scripts := ran(); len(scripts) > 0 || !isPaused() {
 			t.Fatalf("the cluster is paused: %t, and %q ran", isPaused(), scripts)
@@ -96,16 +96,16 @@ func TestPause(t *testing.T) {
 			if err != nil || r.GetWasPaused() != was {
 				t.Fatalf("ResumeCluster returned %v, %v", r, err)
 			}
-			during(time.Minute)
+			time.Sleep(time.Minute)
 			if scripts := ran(); !slices.Equal(scripts, stored) || isPaused() {
 				t.Fatalf("the cluster is paused: %t, and %q ran", isPaused(), scripts)
 			}
 		}
 		w.Kill(1)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.Restart(1) // its option has no effect, because the cluster was resumed
 		call("send")
-		during(2 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		if scripts := ran(); len(scripts) != 2*len(stored)-1 || isPaused() {
 			t.Errorf("the cluster is paused: %t, and %q ran", isPaused(), scripts)
 		}
@@ -115,8 +115,7 @@ func TestPause(t *testing.T) {
 // TestPauseIsForTheWholeCluster checks that a node cannot begin a pause while another one runs timers, and that later
 // nodes without the option are paused, too.
 func TestPauseIsForTheWholeCluster(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		meta := memmeta.New()
 		records := memstate.New()
 		network := memlink.NewNetwork()

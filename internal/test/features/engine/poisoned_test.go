@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -26,7 +26,7 @@ func TestFailingMessagesBecomeDeadLetters(t *testing.T) {
 	} {
 		for way, send := range sentBy {
 			t.Run(name+" from "+way, func(t *testing.T) {
-				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+				fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 					sender := w.counterOn(0, 1, "sender")
 					target := w.counterOn(0, owner, "target")
 					w.on("poison", func(ctx context.Context, self *cajun.Self) error {
@@ -37,7 +37,7 @@ func TestFailingMessagesBecomeDeadLetters(t *testing.T) {
 						return poison(ctx, self)
 					})
 					send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "poison"})
-					during(10 * time.Minute)
+					time.Sleep(10 * time.Minute)
 					others := 0
 					if way == "itself" {
 						others = 1 // the turn that sends the message
@@ -54,9 +54,9 @@ func TestFailingMessagesBecomeDeadLetters(t *testing.T) {
 // TestPausesBetweenFailedActivations checks that the runtime pauses between attempts to activate an actor that has a
 // message.
 func TestPausesBetweenFailedActivations(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		target := w.counterOn(0, owner, "target")
-		during(time.Minute) // the actor leaves memory
+		time.Sleep(time.Minute) // the actor leaves memory
 		tries := 0
 		w.hook = func(context.Context, *cajun.Self) error {
 			tries++
@@ -69,7 +69,7 @@ func TestPausesBetweenFailedActivations(t *testing.T) {
 		if err := target.NoteSure(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		if tries < 3 {
 			t.Errorf("the runtime tried to activate the actor %d times, want at least 3", tries)
 		}
@@ -80,7 +80,7 @@ func TestPausesBetweenFailedActivations(t *testing.T) {
 func TestLargestMessage(t *testing.T) {
 	for _, way := range []string{"handler", "outside"} {
 		t.Run(way, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				sender := w.counterOn(0, 1, "sender")
 				target := w.counterOn(0, owner, "target")
@@ -107,7 +107,7 @@ func TestLargestMessage(t *testing.T) {
 					}
 				}
 				t.Logf("the largest accepted message has %d bytes of padding", len(r.Padding))
-				during(10 * time.Minute)
+				time.Sleep(10 * time.Minute)
 				if n := len(w.deadLetters(t)); n != 1 {
 					t.Errorf("there are %d dead letters, want 1", n)
 				}
@@ -121,9 +121,8 @@ func TestLargestMessage(t *testing.T) {
 // TestDeadLettersOfATimer checks a timer whose calls always fail. Its dead letters take no places in the inbox.
 func TestDeadLettersOfATimer(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, 0, "b")
 		w.on("poison", func(ctx context.Context, self *cajun.Self) error {
@@ -135,7 +134,7 @@ func TestDeadLettersOfATimer(t *testing.T) {
 		if err := cajun.Schedule(testContext(t), a.NoteSure, &probev1.AddRequest{Amount: 1, Script: "poison"}, cajun.Timer{Name: "t", Every: time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		during((cajun.MaxInbox + 100) * 2 * time.Second)
+		time.Sleep((cajun.MaxInbox + 100) * 2 * time.Second)
 		if n := len(w.deadLetters(t)); n <= cajun.MaxInbox {
 			t.Errorf("there are %d dead letters, and the inbox has %d places", n, cajun.MaxInbox)
 		}
@@ -154,7 +153,7 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 	for _, end := range []string{"error", "panic", "goexit"} {
 		for way, send := range sentBy {
 			t.Run(end+" from "+way, func(t *testing.T) {
-				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+				fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 					sender := w.counterOn(0, 1, "sender")
 					target := w.counterOn(0, owner, "target")
 					b := w.counterOn(0, 0, "b")
@@ -173,7 +172,7 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 						return nil
 					})
 					send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "calls and fails"})
-					during(5 * time.Minute)
+					time.Sleep(5 * time.Minute)
 					w.hasSoon(t, b, 0)
 					letters := w.deadLetters(t)
 					if len(letters) != 1 {
@@ -183,7 +182,7 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 					if err := w.Node(0).Resend(testContext(t), letters[0]); err != nil {
 						t.Fatal(err)
 					}
-					during(time.Minute)
+					time.Sleep(time.Minute)
 					w.hasSoon(t, target, 1)
 					w.hasSoon(t, b, 1)
 				})
@@ -195,9 +194,8 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 // TestHangingReceiversBlockNoOthers checks that messages arrive while the handlers of 1,000 other messages hang.
 func TestHangingReceiversBlockNoOthers(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		ctx := testContext(t)
 		w.hold("wait")
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
@@ -208,7 +206,7 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sending("well", 1)
 		began := time.Now()
 		if _, err := counterFrom(w.Node(0), "sender").Add(testContext(t), &probev1.AddRequest{Script: "send"}); err != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -79,7 +79,7 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 							opened = true
 							return nil, records, nil, nil
 						}),
-						cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+						cajun.WithTransport(memlink.NewNetwork().Transport()), harness.Quiet())
 					if err == nil {
 						err = node.Close()
 					}
@@ -116,7 +116,7 @@ func TestOlderNodeJoinsDuringStart(t *testing.T) {
 			return nil, records, nil, err
 		}
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(join),
-			cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+			cajun.WithTransport(memlink.NewNetwork().Transport()), harness.Quiet())
 		if err == nil {
 			node.Close()
 		}
@@ -156,7 +156,7 @@ func TestOutdatedNodeIsExpelled(t *testing.T) {
 		meta := memmeta.New()
 		defer meta.Close()
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(&lateRevoker{Store: meta}),
-			cajun.WithTransport(memlink.NewNetwork().Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+			cajun.WithTransport(memlink.NewNetwork().Transport()), harness.Quiet())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -174,7 +174,7 @@ func TestOutdatedNodeIsExpelled(t *testing.T) {
 // TestListOfDeadLettersIsRefused sends a request that only stands for a read of the store. It must not pass for an empty list.
 func TestListOfDeadLettersIsRefused(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		node := neutral.Start(t, 1, hostArchives()).Node(0)
+		node := harness.Start(t, 1, hostArchives()).Node(0)
 		_, err := dispatch.Change(t.Context(), extend.Engine(node), probev1cajun.ShelfKind, "a", link.Task{Kind: link.TaskListDead})
 		if connect.CodeOf(err) != connect.CodeUnimplemented {
 			t.Errorf("the request returns %v", err)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,9 +11,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -52,7 +51,7 @@ func backup(t *testing.T, from metadata.Store) *memmeta.Store {
 
 // startOn starts a node on the given stores.
 func startOn(t *testing.T, m metadata.Store, s state.Store, network *memlink.Network, opts ...cajun.Option) (*cajun.Node, error) {
-	opts = append(opts, cajun.WithMetadata(m), cajun.WithState(s), cajun.WithTransport(network.Transport()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	opts = append(opts, cajun.WithMetadata(m), cajun.WithState(s), cajun.WithTransport(network.Transport()), harness.Quiet())
 	return cajun.Start(testContext(t), append(opts, neutral.Options(t))...)
 }
 
@@ -83,8 +82,7 @@ func TestRestoredMetadata(t *testing.T) {
 		"older": func(_ *testing.T, older *memmeta.Store, _ state.Store) (metadata.Store, string) { return older, "" },
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) { testRestoredMetadata(t, restore) })
+			harness.FakeTime(t, func(t *testing.T) { testRestoredMetadata(t, restore) })
 		})
 	}
 }
@@ -129,7 +127,7 @@ func testRestoredMetadata(t *testing.T, restore func(*testing.T, *memmeta.Store,
 		defer n.Close()
 		nodes = append(nodes, n)
 	}
-	during(5 * time.Minute)
+	time.Sleep(5 * time.Minute)
 	for i := range restoredActors {
 		key := fmt.Sprint("a", i)
 		if timer, message := after.runsOf(key), after.runsOf("to-"+key); timer != 1 || message != 1 {

@@ -42,7 +42,7 @@ func TestRedirectToOwnNodeKeepsBackoff(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		tap := newTap()
 		store := new(unloadable)
-		w := newWorld(t, 2, cajun.WithTransport(tap), cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 2, cajun.WithTransport(tap), cajun.WithState(store.wrap(memstate.New())))
 		pid := w.counterOn(0, 1, "moved")
 		other := w.echoOn(1, 1, "busy")
 		caller := w.Node(0).ID()
@@ -66,7 +66,7 @@ func TestRedirectToOwnNodeKeepsBackoff(t *testing.T) {
 		echoed := async(func() (any, error) { return other.Echo(testContext(t), &probev1.EchoRequest{Text: "busy"}) })
 		receive(t, "the busy handler", busy.entered)
 		drained := async(func() (any, error) { return nil, w.Node(1).Drain(testContext(t)) })
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		if w.Owner(pid) != 0 {
 			t.Fatal("the actor has not moved to the caller's node")
 		}

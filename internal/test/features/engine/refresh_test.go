@@ -15,10 +15,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/query"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -47,7 +46,7 @@ func (s *stage) hostVersion(fields ...protoreflect.FieldNumber) cajun.Option {
 
 // population is a set of counters that clients create and change.
 type population struct {
-	*world
+	*probes
 	random seed.Random
 
 	mu sync.Mutex
@@ -61,7 +60,7 @@ type population struct {
 // populate starts a cluster without nodes.
 func populate(t *testing.T) *population {
 	s := newStage()
-	return &population{world: &world{Cluster: neutral.Start(t, 0), stage: s, t: t}, random: seed.For(t), limit: 300}
+	return &population{probes: &probes{World: harness.Start(t, 0), stage: s}, random: seed.For(t), limit: 300}
 }
 
 // create creates actors.
@@ -117,7 +116,7 @@ func (p *population) load(clients int) (stop func()) {
 // missing reads an index, and returns the number of actors that it lacks. Only actors that were stored before the call
 // count. complete is false if the node refuses the query, because the index is being built.
 func (p *population) missing(node int, index string) (missing int, complete bool) {
-	p.t.Helper()
+	p.Helper()
 	p.mu.Lock()
 	stored := slices.Clone(p.stored)
 	p.mu.Unlock()
@@ -129,7 +128,7 @@ func (p *population) missing(node int, index string) (missing int, complete bool
 		q = query.New(from, kind, rpc.Index{Name: index})
 	}
 	for token, more := "", true; more; more = token != "" {
-		page, next, err := q.Limit(500).Page(testContext(p.t), token)
+		page, next, err := q.Limit(500).Page(testContext(p.TB), token)
 		if err != nil {
 			return 0, false
 		}
@@ -149,11 +148,11 @@ func (p *population) missing(node int, index string) (missing int, complete bool
 
 // awaitComplete waits until an index is complete, and checks it.
 func (p *population) awaitComplete(node int, index string) {
-	p.t.Helper()
-	eventually(p.t, "the index "+index+" is complete", func() bool {
+	p.Helper()
+	eventually(p.TB, "the index "+index+" is complete", func() bool {
 		missing, complete := p.missing(node, index)
 		if missing > 0 {
-			p.t.Errorf("the index %s counts as complete, but %d actors are missing", index, missing)
+			p.Errorf("the index %s counts as complete, but %d actors are missing", index, missing)
 		}
 		return complete
 	})
@@ -161,8 +160,7 @@ func (p *population) awaitComplete(node int, index string) {
 
 // TestNewKindIsComplete checks that the indexes of a kind without actors are complete at once.
 func TestNewKindIsComplete(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		p := populate(t)
 		p.Add(p.hostVersion(1))
 		for _, index := range []string{"1:int", journal.Directory} {
@@ -187,8 +185,7 @@ func isComplete(t *testing.T, node *cajun.Node, index string) bool {
 // clients create and change actors.
 func TestIndexIsAddedUnderLoad(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		p := populate(t)
 		for range 3 {
 			p.Add(p.hostVersion())
@@ -219,8 +216,7 @@ func TestCompleteIndexesMissNoActor(t *testing.T) {
 	versions := [][]protoreflect.FieldNumber{{}, {2}, {1, 2}, {2, 1}, {1}}
 	for seed := range seed.Range(t, rounds(1, 3)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				random := rand.New(rand.NewPCG(seed, 0))
 				p := populate(t)
 				live := []int{p.Add(p.hostVersion(2))}
@@ -308,8 +304,7 @@ func (s lateMembers) Watch(ctx context.Context, prefix string, after int64) <-ch
 // TestPassChecksTheMembers checks that a node with an outdated list of members does not complete an index while a node
 // without this index hosts the kind.
 func TestPassChecksTheMembers(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		members := memmeta.New()
 		records := memstate.New()
 		network := memlink.NewNetwork()

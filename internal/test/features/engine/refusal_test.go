@@ -13,7 +13,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -29,7 +29,7 @@ func wantRefusal(t testing.TB, err error, code connect.Code, mentions ...string)
 // TestRefusals checks that invalid calls are refused with an error that explains the mistake.
 func TestRefusals(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	ctx := testContext(t)
 	hello := &probev1.EchoRequest{Text: "hello"}
 	for name, c := range map[string]struct {
@@ -100,7 +100,7 @@ func TestRefusals(t *testing.T) {
 // TestUntypedNilRequestIsRefused checks a nil interface as the request.
 func TestUntypedNilRequestIsRefused(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	kind := &cajun.Kind{Name: probev1cajun.EchoKind}
 	m := cajun.NewMethod[proto.Message, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{})
 	_, err := m.Call(testContext(t), cajun.NewPid(w.Node(0), kind, "a"), nil)
@@ -111,7 +111,7 @@ func TestUntypedNilRequestIsRefused(t *testing.T) {
 // node.
 func TestRefusalsOnAnyNode(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	ctx := testContext(t)
 	w.sites(t, func(t *testing.T, owner int) {
 		pid := w.echoOn(0, owner, t.Name())
@@ -144,7 +144,7 @@ func TestRefusalsOnAnyNode(t *testing.T) {
 // be the same whether the actor is on this or on another node.
 func TestRepliesThatCannotBeSent(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	ctx := testContext(t)
 	w.on("long error", func(context.Context, *cajun.Self) error {
 		return connect.NewError(connect.CodeAborted, strings.Repeat("x", link.MaxText+1))
@@ -184,7 +184,7 @@ func TestRepliesThatCannotBeSent(t *testing.T) {
 func TestKindsWithoutHost(t *testing.T) {
 	t.Parallel()
 	s := newStage()
-	c := neutral.Start(t, 1)
+	c := harness.Start(t, 1)
 	ctx := testContext(t)
 	pid := probev1cajun.NewEchoPid(c.Node(0), "a")
 	_, err := pid.Echo(ctx, &probev1.EchoRequest{})

@@ -365,7 +365,7 @@ func TestOperatorsGetNamesOfRunningProgram(t *testing.T) {
 
 // TestDoctorDescribesKindsLikeHosts compares the schemas that generated code has stored with those of its descriptors.
 func TestDoctorDescribesKindsLikeHosts(t *testing.T) {
-	n := extend.Engine(newWorld(t, 1).Node(0))
+	n := extend.Engine(startProbes(t, 1).Node(0))
 	for _, name := range n.KindNames() {
 		kind, err := n.Kind(t.Context(), name)
 		stored, failure := n.Admin().GetStateSchemas(t.Context(), &adminv1.GetStateSchemasRequest{Kind: name})

@@ -15,8 +15,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // newEvent returns an Any whose encoding differs from call to call, because it has a map.
@@ -38,12 +38,11 @@ func newEvent(t *testing.T, items ...any) *anypb.Any {
 
 // TestKeyMatchesRequestInEachEncoding builds the request of each repeat anew.
 func TestKeyMatchesRequestInEachEncoding(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		runs := 0
 		kind := &cajun.Kind{Name: "probe.v1.Inbox", Shards: 1, Delivery: guarantee.ExactlyOnce}
 		put := cajun.NewMethod[*anypb.Any, *probev1.EchoReply](kind, "Put", cajun.MethodOptions{})
-		w := newWorld(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+		w := startProbes(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 			cajun.Handle(put, func(*cajun.Self, context.Context, *anypb.Any) (*probev1.EchoReply, error) {
 				runs++
 				return &probev1.EchoReply{}, nil
@@ -67,12 +66,11 @@ func TestKeyMatchesRequestInEachEncoding(t *testing.T) {
 // TestNestedCallKeepsItsID lets a handler fail after a call whose request it builds anew in each attempt. Outside systems deduplicate by
 // the ID of that call.
 func TestNestedCallKeepsItsID(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		ids := map[string]int{}
 		kind := &cajun.Kind{Name: "probe.v1.Inbox", Shards: 1, Delivery: guarantee.ExactlyOnce}
 		put := cajun.NewMethod[*anypb.Any, *probev1.EchoReply](kind, "Put", cajun.MethodOptions{})
-		w := newWorld(t, 1, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+		w := startProbes(t, 1, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 			cajun.Handle(put, func(_ *cajun.Self, ctx context.Context, _ *anypb.Any) (*probev1.EchoReply, error) {
 				call, _ := cajun.CallFrom(ctx)
 				ids[call.ID]++
@@ -91,7 +89,7 @@ func TestNestedCallKeepsItsID(t *testing.T) {
 		if err := counterFrom(w.Node(0), "a").NoteSure(testContext(t), &probev1.AddRequest{Script: "put"}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		if attempts != 3 || len(ids) != 1 {
 			t.Errorf("%d attempts have made calls with the IDs %v", attempts, ids)
 		}
@@ -100,14 +98,13 @@ func TestNestedCallKeepsItsID(t *testing.T) {
 
 // TestRefusedRetrySaysThatTheCallMayHaveRun loses the first attempt of a call, whose next one finds a full mailbox.
 func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		kind := &cajun.Kind{Name: "probe.v1.Till", Shards: 1, Delivery: guarantee.ExactlyOnce, MailboxCapacity: 1}
 		pay := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Pay", cajun.MethodOptions{})
-		w := newWorld(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
+		w := startProbes(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 			cajun.Handle(pay, func(_ *cajun.Self, _ context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
 				if r.GetText() == "block" {
-					during(20 * time.Second)
+					time.Sleep(20 * time.Second)
 				}
 				return &probev1.EchoReply{}, nil
 			})))
@@ -127,11 +124,11 @@ func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
 		defer calls.Wait()
 		for _, text := range []string{"block", "wait"} {
 			calls.Go(func() { _ = call(owner, text) })
-			during(100 * time.Millisecond)
+			time.Sleep(100 * time.Millisecond)
 		}
 		w.Lose(other, owner)
 		calls.Go(func() {
-			during(100 * time.Millisecond)
+			time.Sleep(100 * time.Millisecond)
 			w.Heal()
 		})
 
@@ -145,9 +142,8 @@ func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
 
 // TestKeyOfAnotherTaskIsRefused uses one key and one request for a message and for timers.
 func TestKeyOfAnotherTaskIsRefused(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		pid := counterFrom(w.Node(0), "a")
 		schedule := func(key, name string) error {
 			ctx := cajun.WithIdempotencyKey(testContext(t), key)

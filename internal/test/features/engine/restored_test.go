@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -17,8 +17,7 @@ import (
 // TestRestoredCopyOfTheMetadata starts a node with a copy of the metadata of a running cluster, as a test of a backup
 // does. The copy still has the record of the running node. That node must run no call of the other cluster.
 func TestRestoredCopyOfTheMetadata(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		running := memmeta.New()
 		restored := memmeta.New()
 		defer running.Close()

@@ -15,7 +15,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -42,7 +42,7 @@ func (s *failsThenStalls) load(ctx context.Context, a state.Actor, f state.Fence
 // TestDeadlineInRetryKeepsReason lets the deadline pass during a retry, and not between two attempts.
 func TestDeadlineInRetryKeepsReason(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		c := neutral.Start(t, 1, cajun.WithState(new(failsThenStalls).wrap(memstate.New())), cells[*wrapperspb.StringValue]())
+		c := harness.Start(t, 1, cajun.WithState(new(failsThenStalls).wrap(memstate.New())), cells[*wrapperspb.StringValue]())
 		ctx, cancel := context.WithTimeout(cajun.WithLevel(t.Context(), cajun.ExactlyOnce), time.Second)
 		defer cancel()
 		_, err := cellSwap.Call(ctx, cajun.NewPid(c.Client(), cellKind, "a"), new(wrapperspb.BytesValue))
@@ -57,7 +57,7 @@ func TestDeadlineInRetryKeepsReason(t *testing.T) {
 func TestLateRetryKeepsReason(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		store := new(failsThenWaits)
-		c := neutral.Start(t, 1, cajun.WithState(store.wrap(memstate.New())), cells[*wrapperspb.StringValue]())
+		c := harness.Start(t, 1, cajun.WithState(store.wrap(memstate.New())), cells[*wrapperspb.StringValue]())
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 

@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // again is an outbound interceptor that repeats each failed call once.
@@ -35,7 +35,7 @@ func again(next cajun.Invoker) cajun.Invoker {
 // it must not get the reply of another waiting call.
 func TestInterceptorRetriesCalls(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithOutbound(again))
+		w := startProbes(t, 2, cajun.WithOutbound(again))
 		for owner, site := range []string{"local", "remote"} {
 			pid := w.echoOn(0, owner, site)
 			g := w.hold(site)
@@ -74,7 +74,7 @@ func TestOutcomeCoversRetriesOfInterceptor(t *testing.T) {
 				return next(short, call, req)
 			}
 		}
-		w := newWorld(t, 2, cajun.WithOutbound(again, impatient))
+		w := startProbes(t, 2, cajun.WithOutbound(again, impatient))
 		pid := w.counterOn(0, 0, "a")
 		g := w.hold("hold")
 		_, err := pid.Add(t.Context(), &probev1.AddRequest{Amount: 1, Script: "hold"})
@@ -96,7 +96,7 @@ func TestRefusalOfInterceptorIsNotStored(t *testing.T) {
 				return next(ctx, call, req)
 			}
 		}
-		w := newWorld(t, 2, cajun.WithInbound(door))
+		w := startProbes(t, 2, cajun.WithInbound(door))
 		for owner, site := range []string{"local", "remote"} {
 			pid := w.counterOn(0, owner, site)
 			add := func() (*probev1.AddReply, error) {
@@ -117,7 +117,7 @@ func TestRefusalOfInterceptorIsNotStored(t *testing.T) {
 // The drain waits for this handler, so the send must not block.
 func TestOneWayToSelfWhileDraining(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+		w := startProbes(t, 2)
 		pid := w.echoOn(1, 0, "a")
 		g := w.hold("hold")
 		w.on("note", func(ctx context.Context, self *cajun.Self) error {
@@ -158,7 +158,7 @@ func TestAliasWithOtherMessages(t *testing.T) {
 		}),
 		cajun.HandleOneWay(note, func(*struct{}, context.Context, *probev1.EchoRequest) error { return nil }))
 	bubble.Test(t, func(t *testing.T) {
-		c := neutral.Start(t, 1, host)
+		c := harness.Start(t, 1, host)
 		caller := c.Add()
 		for _, from := range []int{0, caller} {
 			pid := cajun.NewPid(c.Node(from), then, "a")
@@ -176,7 +176,7 @@ func TestAliasWithOtherMessages(t *testing.T) {
 // TestCallTimeoutIsNotDoubled checks that the timeout of a call includes the time before the call reaches its actor.
 func TestCallTimeoutIsNotDoubled(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2, cajun.WithCallTimeout(2*time.Second))
+		w := startProbes(t, 2, cajun.WithCallTimeout(2*time.Second))
 		pid := w.echoOn(1, 0, "a")
 		g := w.hold("hold")
 		busy := async(func() (*probev1.EchoReply, error) {

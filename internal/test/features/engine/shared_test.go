@@ -13,9 +13,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -23,9 +23,8 @@ import (
 
 // TestQueuedCallsOfDrainingNode checks that calls in the mailbox of a draining node all succeed on the next owner.
 func TestQueuedCallsOfDrainingNode(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		door := w.hold("door")
 		pid := w.echoOn(0, 0, "a")
 		var all sync.WaitGroup
@@ -46,7 +45,7 @@ func TestQueuedCallsOfDrainingNode(t *testing.T) {
 				t.Error(err)
 			}
 		})
-		during(time.Second)
+		time.Sleep(time.Second)
 		door.release()
 		all.Wait()
 	})
@@ -56,7 +55,7 @@ func TestQueuedCallsOfDrainingNode(t *testing.T) {
 // not be used for the intercepted call.
 func TestErrorOfAnotherCall(t *testing.T) {
 	t.Parallel()
-	var w *world
+	var w *probes
 	audit := func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, call cajun.Call, req proto.Message) (proto.Message, error) {
 			reply, err := next(ctx, call, req)
@@ -68,7 +67,7 @@ func TestErrorOfAnotherCall(t *testing.T) {
 			return reply, err
 		}
 	}
-	w = newWorld(t, 1, cajun.WithOutbound(audit))
+	w = startProbes(t, 1, cajun.WithOutbound(audit))
 	_, err := probev1cajun.NewEchoPid(w.Node(0), "a").Echo(testContext(t), &probev1.EchoRequest{Text: "audited"})
 	wantOutcome(t, err, guarantee.MaybeExecuted, "key")
 	if w.runsOf("a") != 1 {
@@ -79,10 +78,9 @@ func TestErrorOfAnotherCall(t *testing.T) {
 // TestRepliesWaitForPausedCaller checks that replies arrive after the caller's node has accepted no data for eight
 // seconds.
 func TestRepliesWaitForPausedCaller(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		w := newWorld(t, 2, cajun.WithTransport(network.Transport()))
+		w := startProbes(t, 2, cajun.WithTransport(network.Transport()))
 		door := w.hold("slow")
 		var all sync.WaitGroup
 		for i := range 10 {
@@ -96,7 +94,7 @@ func TestRepliesWaitForPausedCaller(t *testing.T) {
 		synctest.Wait()
 		network.Pause(w.Node(0).ID())
 		door.release()
-		during(8 * time.Second)
+		time.Sleep(8 * time.Second)
 		network.Resume(w.Node(0).ID())
 		began := time.Now()
 		all.Wait()
@@ -110,10 +108,9 @@ func TestRepliesWaitForPausedCaller(t *testing.T) {
 // return soon.
 func TestManyRefusals(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		network := memlink.NewNetwork()
-		w := newWorld(t, 2, cajun.WithTransport(network.Transport()))
+		w := startProbes(t, 2, cajun.WithTransport(network.Transport()))
 		pid := w.echoOn(0, 1, "a")
 		door := w.hold("door")
 		var all sync.WaitGroup
@@ -132,7 +129,7 @@ func TestManyRefusals(t *testing.T) {
 		synctest.Wait()
 		network.Pause(w.Node(0).ID())
 		network.Resume(w.Node(1).ID())
-		during(time.Second)
+		time.Sleep(time.Second)
 		network.Resume(w.Node(0).ID())
 		door.release()
 		all.Wait()
@@ -172,16 +169,15 @@ func (e departingEndpoint) Send(ctx context.Context, to link.Peer, f link.Frame)
 // TestReceiverLeavesWhileRequestIsSent checks a request that the link accepts only after its receiver has left. The
 // call must return soon.
 func TestReceiverLeavesWhileRequestIsSent(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		d := &departing{Transport: memlink.NewNetwork().Transport(), held: make(chan struct{}), open: make(chan struct{})}
-		w := newWorld(t, 2, cajun.WithTransport(d))
+		w := startProbes(t, 2, cajun.WithTransport(d))
 		pid := w.echoOn(0, 1, "a")
 		began := time.Now()
 		call := async(func() (*probev1.EchoReply, error) { return pid.EchoShared(testContext(t), &probev1.EchoRequest{}) })
 		receive(t, "the request", d.held)
 		w.Node(1).Close()
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 		close(d.open)
 		wantOutcome(t, (<-call).err, guarantee.MaybeExecuted)
 		if d := time.Since(began); d > time.Minute {

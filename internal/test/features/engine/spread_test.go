@@ -42,7 +42,7 @@ func TestTransactionOverTwoDatabases(t *testing.T) {
 	}{"one database": {first[1], false}, "two databases": {second[0], true}} {
 		t.Run(name, func(t *testing.T) {
 			store := spread.New(memstate.New(), memstate.New())
-			fakeTimeOnce(t, func(t *testing.T, w *world) {
+			fakeTimeOnce(t, func(t *testing.T, w *probes) {
 				from := probev1cajun.NewCounterPid(w.Node(0), first[0])
 				to := probev1cajun.NewCounterPid(w.Node(0), test.to)
 				want := int64(0)
@@ -109,7 +109,7 @@ func TestOneDatabaseDown(t *testing.T) {
 	up := keysOf(0, actors)
 	down := keysOf(1, actors)
 	broken := new(silentStore)
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		add := func(key string) <-chan answer[*probev1.AddReply] {
 			return async(func() (*probev1.AddReply, error) {
 				return probev1cajun.NewCounterPid(w.Node(0), key).AddOnce(testContext(t), &probev1.AddRequest{Amount: 1})

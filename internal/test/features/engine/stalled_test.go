@@ -11,8 +11,8 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -39,10 +39,9 @@ var errUnlisted = errors.New("the list is broken")
 // TestStalledBackgroundWork checks that the gauge and the API show background work while it fails, and not for long afterwards.
 func TestStalledBackgroundWork(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(unlistingStore)
-		w := newWorld(t, 1, cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 1, cajun.WithState(store.wrap(memstate.New())))
 		node := w.Node(0)
 		want := func(isStalled bool) {
 			t.Helper()

@@ -4,13 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/rowadmin"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata"
@@ -114,7 +114,7 @@ func TestStartSurvivesEachLostWrite(t *testing.T) {
 					for _, option := range []cajun.Option{cajun.WithPause(), cajun.Options()} { // a pause needs further writes of both
 						node, err := cajun.Start(t.Context(), option, rooms.Host(), cajun.WithTransport(network.Transport()),
 							cajun.WithMetadata(oneLossMetadata{meta, loss}), cajun.WithState(oneLossState{loss}.wrap(records)),
-							cajun.WithLogger(slog.New(slog.DiscardHandler)))
+							harness.Quiet())
 						if err != nil {
 							isReached = loss.end()
 							t.Fatal(err)

@@ -12,9 +12,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -31,7 +31,7 @@ func wantSum(t testing.TB, pid probev1cajun.CounterPid, sum, runs int64) {
 
 // TestFailedTurnsRestoreState checks that the changes of failed turns are undone, including map entries.
 func TestFailedTurnsRestoreState(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		w.on("fail", func(context.Context, *cajun.Self) error { return errRehearsed })
 		w.on("panic", func(context.Context, *cajun.Self) error { panic("ouch") })
 		w.on("give up", func(ctx context.Context, _ *cajun.Self) error { <-ctx.Done(); return ctx.Err() })
@@ -61,15 +61,14 @@ func TestFailedTurnsRestoreState(t *testing.T) {
 			t.Errorf("the labels are %v, %v, want x=2 and y=2", r, err)
 		}
 		// After a minute the actor has left memory, so the next read checks the stored state.
-		time.Sleep(time.Minute)
-		synctest.Wait()
+		harness.Pass(time.Minute)
 		wantSum(t, pid, 7, 2)
 	})
 }
 
 // TestStateSurvivesPassivation checks that an actor has its state again after it has left memory.
 func TestStateSurvivesPassivation(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		pid := w.counterOn(0, owner, "a")
 		for i := range int64(5) {
 			if _, err := pid.Add(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil {
@@ -87,9 +86,8 @@ func TestStateSurvivesPassivation(t *testing.T) {
 
 // TestStateSurvivesChangesOfOwner checks a counter while its nodes are killed, restarted and drained.
 func TestStateSurvivesChangesOfOwner(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 3)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 3)
 		ctx := testContext(t)
 		pid := w.counterOn(0, 1, "a")
 		sum := int64(0)
@@ -135,7 +133,7 @@ func TestStateSurvivesChangesOfOwner(t *testing.T) {
 
 // TestStateTooLarge checks that a turn fails and is undone if its state is too large for a commit.
 func TestStateTooLarge(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		pid := w.counterOn(0, owner, "a")
 		for _, call := range []func(context.Context, *probev1.AddRequest) (*probev1.AddReply, error){pid.Add, pid.AddSure, pid.AddOnce} {
@@ -155,10 +153,9 @@ func TestUncertainCommits(t *testing.T) {
 	t.Parallel()
 	for _, fate := range []statetest.Fate{statetest.Lose, statetest.Hide, statetest.Late} {
 		t.Run(fmt.Sprint(fate), func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := statetest.NewUnreliable(memstate.New(), nil)
-				w := newWorld(t, 2, cajun.WithState(store.Store()))
+				w := startProbes(t, 2, cajun.WithState(store.Store()))
 				pid := w.counterOn(0, 1, "a")
 				for i := range int64(4) {
 					store.SetPlan(statetest.CommitScript(fate))
@@ -202,10 +199,9 @@ func (s *fencedStore) commit(ctx context.Context, cs []state.Commit, next statet
 // TestFencedCommit checks a turn whose node has lost the shard before the commit. The outcome must allow that the
 // turn is not stored, and no later read may return the refused state.
 func TestFencedCommit(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(fencedStore)
-		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		pid := w.counterOn(0, 1, "a")
 		store.fencesNextCommit.Store(true)
 		_, err := pid.Add(testContext(t), &probev1.AddRequest{Amount: 1})

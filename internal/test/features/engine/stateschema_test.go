@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"regexp"
 	"strings"
 	"sync"
@@ -20,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/store/stateschema"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -72,7 +72,7 @@ func cells[S proto.Message]() cajun.Option {
 
 func (v *versions) start(opts ...cajun.Option) (*cajun.Node, error) {
 	return cajun.Start(v.t.Context(), cajun.WithMetadata(v.metadata), cajun.WithState(v.state), cajun.WithTransport(v.network.Transport()),
-		cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.Options(opts...), neutral.Options(v.t))
+		harness.Quiet(), cajun.Options(opts...), neutral.Options(v.t))
 }
 
 // run starts a node, calls f and stops the node.

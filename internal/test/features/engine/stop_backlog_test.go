@@ -9,8 +9,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // runs returns the runs so far.
@@ -33,21 +33,20 @@ func TestLastHostRunsOneWayCallsAfterTheirDeadline(t *testing.T) {
 		defer cancel()
 
 		s.note(ctx, s.Client(), b.calls)
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		s.wantDrained(s.drain(0, time.Minute))
 		s.wantAll()
 	})
 }
 
 func TestBacklogOfTheLastHostGoesToANewHost(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newSeries(t, 1, 200*time.Millisecond)
 		s.note(t.Context(), s.Client(), 200)
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		drained := s.drain(0, 30*time.Second)
 
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 		s.Add()
 		s.wantDrained(drained)
 		s.wantAll()
@@ -70,7 +69,7 @@ func TestQueuedCallAtTheLastHostIsNotExecuted(t *testing.T) {
 			ctx, request := s.next(cajun.WithLevel(t.Context(), level))
 			calls = append(calls, async(func() (*probev1.EchoReply, error) { return roomyCall.Call(ctx, pid, request) }))
 		}
-		during(wait)
+		time.Sleep(wait)
 		s.wantDrained(s.drain(0, 30*time.Second))
 
 		for i, call := range calls {
@@ -98,12 +97,12 @@ func TestStopWarnsOfCancelledHandlers(t *testing.T) {
 	inBubbles(t, stops, func(t *testing.T, stop stop) {
 		s := newSeries(t, 1, 8*time.Second)
 		s.note(t.Context(), s.Client(), 1)
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		stop.run(s)
 
-		if got := s.log.lines("was cancelled", "the handler Note"); len(got) != stop.warnings {
+		if got := linesWith(s.log, "was cancelled", "the handler Note"); len(got) != stop.warnings {
 			t.Errorf("want %d warnings: %q", stop.warnings, got)
 		}
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 	})
 }

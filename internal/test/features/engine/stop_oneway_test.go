@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strconv"
 	"sync"
@@ -13,9 +12,8 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -26,18 +24,18 @@ var (
 	roomyNote   = cajun.NewOneWay[*probev1.EchoRequest](roomyEchoes, "Note", cajun.MethodOptions{Delivery: cajun.AtMostOnce})
 )
 
-// newRoomyWorld is newWorld with nodes that also host roomyEchoes.
-func newRoomyWorld(t *testing.T, nodes int, opts ...cajun.Option) *world {
+// startRoomyProbes is startProbes with nodes that also host roomyEchoes.
+func startRoomyProbes(t *testing.T, nodes int, opts ...cajun.Option) *probes {
 	s := newStage()
 	host := cajun.Host(roomyEchoes, func(self *cajun.Self) (*echo, error) { return &echo{stage: s, self: self}, nil },
 		cajun.Handle(roomyCall, (*echo).Echo), cajun.HandleOneWay(roomyNote, (*echo).Note))
-	return &world{Cluster: neutral.Start(t, nodes, s.options(), host, cajun.Options(opts...)), stage: s, t: t}
+	return &probes{World: harness.Start(t, nodes, s.options(), host, cajun.Options(opts...)), stage: s}
 }
 
 // series sends numbered calls to one actor, and records their runs.
 type series struct {
-	*world
-	log *logBuffer
+	*probes
+	log *harness.Log
 	key string
 	// sent is the number of calls so far.
 	sent int
@@ -56,9 +54,8 @@ type seriesRun struct {
 
 // newSeries starts a cluster with an actor on node 0. Each of its calls takes the time work.
 func newSeries(t *testing.T, nodes int, work time.Duration) *series {
-	log := new(logBuffer)
-	logger := slog.New(slog.NewTextHandler(log, &slog.HandlerOptions{Level: slog.LevelWarn}))
-	s := &series{world: newRoomyWorld(t, nodes, cajun.WithLogger(logger)), log: log}
+	log := new(harness.Log)
+	s := &series{probes: startRoomyProbes(t, nodes, log.Option()), log: log}
 	s.key = s.placed(0, "a", func(key string) (cajun.Target, error) {
 		pid := cajun.NewPid(s.Node(0), roomyEchoes, key)
 		_, err := roomyCall.Call(t.Context(), pid, &probev1.EchoRequest{})
@@ -88,21 +85,21 @@ func (s *series) next(ctx context.Context) (context.Context, *probev1.EchoReques
 
 // note makes n one-way calls.
 func (s *series) note(ctx context.Context, from cajun.Caller, n int) {
-	s.t.Helper()
+	s.Helper()
 	for range n {
 		numbered, request := s.next(ctx)
 		if err := roomyNote.Send(numbered, cajun.NewPid(from, roomyEchoes, s.key), request); err != nil {
-			s.t.Errorf("call %d: %v", s.sent, err)
+			s.Errorf("call %d: %v", s.sent, err)
 		}
 	}
 }
 
 // call makes a call with a reply.
 func (s *series) call(ctx context.Context, from cajun.Caller) {
-	s.t.Helper()
+	s.Helper()
 	numbered, request := s.next(ctx)
 	if _, err := roomyCall.Call(numbered, cajun.NewPid(from, roomyEchoes, s.key), request); err != nil {
-		s.t.Errorf("call %d: %v", s.sent, err)
+		s.Errorf("call %d: %v", s.sent, err)
 	}
 }
 
@@ -110,7 +107,7 @@ func (s *series) call(ctx context.Context, from cajun.Caller) {
 func (s *series) drain(node int, grace time.Duration) <-chan error {
 	result := make(chan error, 1)
 	go func() {
-		ctx, cancel := context.WithTimeout(s.t.Context(), grace)
+		ctx, cancel := context.WithTimeout(s.TB.Context(), grace)
 		defer cancel()
 		result <- s.Node(node).Drain(ctx)
 	}()
@@ -118,16 +115,14 @@ func (s *series) drain(node int, grace time.Duration) <-chan error {
 }
 
 func (s *series) wantDrained(result <-chan error) {
-	s.t.Helper()
-	if err := <-result; err != nil {
-		s.t.Fatal(err)
-	}
+	s.Helper()
+	s.Must(<-result)
 }
 
 // wantAll checks that each call has run once and in order, and that no node has warned of a loss. It returns the runs.
 func (s *series) wantAll() []seriesRun {
-	s.t.Helper()
-	during(time.Minute)
+	s.Helper()
+	time.Sleep(time.Minute)
 
 	s.lock.Lock()
 	defer s.lock.Unlock()
@@ -139,10 +134,10 @@ func (s *series) wantAll() []seriesRun {
 		want = append(want, n+1)
 	}
 	if !slices.Equal(got, want) {
-		s.t.Fatalf("of %d calls, these have run: %v", s.sent, got)
+		s.Fatalf("of %d calls, these have run: %v", s.sent, got)
 	}
-	if warnings := s.log.lines("one-way calls were"); len(warnings) > 0 {
-		s.t.Errorf("warnings: %q", warnings)
+	if warnings := linesWith(s.log, "one-way calls were"); len(warnings) > 0 {
+		s.Errorf("warnings: %q", warnings)
 	}
 	return s.ran
 }
@@ -151,8 +146,7 @@ func inBubbles[T any](t *testing.T, cases map[string]T, f func(*testing.T, T)) {
 	t.Parallel()
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) { f(t, c) })
+			harness.FakeTime(t, func(t *testing.T) { f(t, c) })
 		})
 	}
 }
@@ -175,7 +169,7 @@ func TestOneWayCallsGoToTheNextOwner(t *testing.T) {
 		deadline, _ := ctx.Deadline()
 
 		s.note(ctx, from, 10)
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		drained := s.drain(0, 30*time.Second)
 		s.call(ctx, from)
 		s.wantDrained(drained)
@@ -206,9 +200,9 @@ func TestOneWayCallsDuringHandovers(t *testing.T) {
 		s.Faults(faults)
 
 		drained := async(func() (bool, error) {
-			during(100 * time.Millisecond)
+			time.Sleep(100 * time.Millisecond)
 			first := s.drain(0, 30*time.Second)
-			during(time.Duration(faults.Seed%10) * 30 * time.Millisecond)
+			time.Sleep(time.Duration(faults.Seed%10) * 30 * time.Millisecond)
 			second := s.drain(1, 30*time.Second)
 			return true, errors.Join(<-first, <-second)
 		})
@@ -217,7 +211,7 @@ func TestOneWayCallsDuringHandovers(t *testing.T) {
 			if i%100 == 99 {
 				s.call(t.Context(), client)
 			}
-			during(2 * time.Millisecond)
+			time.Sleep(2 * time.Millisecond)
 		}
 
 		if err := (<-drained).err; err != nil {
@@ -228,9 +222,8 @@ func TestOneWayCallsDuringHandovers(t *testing.T) {
 }
 
 func TestOneWayCallsFollowAMoveForBalance(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newRoomyWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startRoomyProbes(t, 1)
 		client := w.Client()
 		w.on("slow", func(context.Context, *cajun.Self) error {
 			time.Sleep(time.Second)
@@ -248,12 +241,12 @@ func TestOneWayCallsFollowAMoveForBalance(t *testing.T) {
 			}
 		}
 		w.Add()
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 		if !slices.ContainsFunc(pids, func(pid cajun.Pid) bool { return w.Owner(pid) == 1 }) {
 			t.Fatal("no actor has moved while its calls waited")
 		}
 
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		for _, pid := range pids {
 			if runs := w.runsOf(key(pid)); runs != 20 {
 				t.Errorf("%v has handled %d of 20 calls", pid, runs)
@@ -278,7 +271,7 @@ func TestCallInADrainFollowsOneWayCalls(t *testing.T) {
 			called := async(func() (*probev1.EchoReply, error) {
 				return caller.Echo(t.Context(), &probev1.EchoRequest{Text: "send"})
 			})
-			during(100 * time.Millisecond)
+			time.Sleep(100 * time.Millisecond)
 			s.wantDrained(s.drain(0, 30*time.Second))
 			if err := (<-called).err; err != nil {
 				t.Fatal(err)
@@ -306,12 +299,12 @@ func TestOneWayCallsWithoutANextOwnerRunBeforeTheStop(t *testing.T) {
 	inBubbles(t, delays, func(t *testing.T, delay time.Duration) {
 		s := newSeries(t, 2, 200*time.Millisecond)
 		s.note(t.Context(), s.Client(), 10)
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 
 		first := s.drain(0, 30*time.Second)
-		during(delay)
+		time.Sleep(delay)
 		second := s.drain(1, 30*time.Second)
-		during(time.Second)
+		time.Sleep(time.Second)
 		s.note(t.Context(), s.Client(), 3)
 		s.wantDrained(first)
 		s.wantDrained(second)
@@ -327,27 +320,26 @@ func TestDroppedOneWayCallsAreCounted(t *testing.T) {
 	inBubbles(t, stops, func(t *testing.T, stop func(*series)) {
 		s := newSeries(t, 1, 900*time.Millisecond)
 		s.note(t.Context(), s.Client(), 20)
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		stop(s)
 
 		want := fmt.Sprintf("calls=%d", 20-s.runsOf(s.key))
-		if got := s.log.lines("one-way calls were dropped"); len(got) != 1 || len(s.log.lines("one-way calls were dropped", want)) != 1 {
+		if got := linesWith(s.log, "one-way calls were dropped"); len(got) != 1 || len(linesWith(s.log, "one-way calls were dropped", want)) != 1 {
 			t.Errorf("want one warning with %s: %q", want, got)
 		}
 	})
 }
 
 func TestOneWayCallsStayAfterAFailedDrain(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newSeries(t, 1, 2*time.Second)
 		s.note(t.Context(), s.Client(), 10)
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		if err := <-s.drain(0, time.Second); err == nil {
 			t.Fatal("the drain has not failed")
 		}
 
-		during(6 * time.Second)
+		time.Sleep(6 * time.Second)
 		s.note(t.Context(), s.Client(), 1)
 		s.wantAll()
 	})

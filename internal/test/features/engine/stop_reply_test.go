@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"testing"
 	"time"
 
@@ -12,9 +11,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
@@ -25,16 +24,16 @@ import (
 
 // TestRepliesOfTheLastHosts stops all hosts while handlers run. Their ends fall into attempts of the callers, and between them.
 func TestRepliesOfTheLastHosts(t *testing.T) {
-	callers := map[string]func(*world) *cajun.Node{
-		"client":     func(w *world) *cajun.Node { return w.Client() },
-		"other host": func(w *world) *cajun.Node { return w.Node(1) },
-		"owner":      func(w *world) *cajun.Node { return w.Node(0) },
+	callers := map[string]func(*probes) *cajun.Node{
+		"client":     func(w *probes) *cajun.Node { return w.Client() },
+		"other host": func(w *probes) *cajun.Node { return w.Node(1) },
+		"owner":      func(w *probes) *cajun.Node { return w.Node(0) },
 	}
 	lengths := []time.Duration{300 * time.Millisecond, 501 * time.Millisecond, 2 * time.Second, 20 * time.Second}
 	levels := []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce}
 
-	inBubbles(t, callers, func(t *testing.T, caller func(*world) *cajun.Node) {
-		w := newWorld(t, 2)
+	inBubbles(t, callers, func(t *testing.T, caller func(*probes) *cajun.Node) {
+		w := startProbes(t, 2)
 		from := caller(w)
 
 		var checks []func()
@@ -52,7 +51,7 @@ func TestRepliesOfTheLastHosts(t *testing.T) {
 		for _, check := range checks {
 			running = append(running, async(func() (bool, error) { check(); return true, nil }))
 		}
-		during(100 * time.Millisecond)
+		time.Sleep(100 * time.Millisecond)
 		for i := range w.Size() {
 			running = append(running, async(func() (bool, error) { return true, runUntilSignal(w.Node(i)) }))
 		}
@@ -65,19 +64,19 @@ func TestRepliesOfTheLastHosts(t *testing.T) {
 }
 
 // wantReply makes a call whose handler takes some time, and then returns want.
-func wantReply(w *world, pid probev1cajun.CounterPid, level guarantee.Level, length time.Duration, want error) {
+func wantReply(w *probes, pid probev1cajun.CounterPid, level guarantee.Level, length time.Duration, want error) {
 	script := key(pid)
 	w.on(script, func(context.Context, *cajun.Self) error {
 		time.Sleep(length)
 		return want
 	})
 
-	reply, err := pid.Add(cajun.WithLevel(w.t.Context(), level), &probev1.AddRequest{Amount: 1, Script: script})
+	reply, err := pid.Add(cajun.WithLevel(w.TB.Context(), level), &probev1.AddRequest{Amount: 1, Script: script})
 	if (want == nil && (err != nil || reply.GetSum() != 1)) || (want != nil && connect.CodeOf(err) != connect.CodeOf(want)) {
-		w.t.Errorf("%s: got %v, %v", script, reply, err)
+		w.Errorf("%s: got %v, %v", script, reply, err)
 	}
 	if runs := w.runsOf(script); runs != 1 {
-		w.t.Errorf("%s: the handler has run %d times", script, runs)
+		w.Errorf("%s: the handler has run %d times", script, runs)
 	}
 }
 
@@ -90,10 +89,9 @@ func runUntilSignal(node *cajun.Node) error {
 
 // TestRepeatJoinsItsCallInADrain protects callers of v0.5.0, which take only the reply to their latest attempt.
 func TestRepeatJoinsItsCallInADrain(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		frames := newTap()
-		w := newWorld(t, 1, cajun.WithTransport(frames))
+		w := startProbes(t, 1, cajun.WithTransport(frames))
 		pid := probev1cajun.NewCounterPid(w.Client(), key(w.counterOn(0, 0, "a")))
 		frames.watch(func(_ string, f link.Frame) bool {
 			if f.Response != nil && f.Response.Redirect != nil {
@@ -103,7 +101,7 @@ func TestRepeatJoinsItsCallInADrain(t *testing.T) {
 		})
 
 		stopped := async(func() (bool, error) {
-			during(100 * time.Millisecond)
+			time.Sleep(100 * time.Millisecond)
 			return true, runUntilSignal(w.Node(0))
 		})
 		wantReply(w, pid, guarantee.ExactlyOnce, 2*time.Second, nil)
@@ -115,9 +113,8 @@ func TestRepeatJoinsItsCallInADrain(t *testing.T) {
 
 // TestReplyOnASlowLinkAtTheStop has a reply that takes longer than the node would need to stop.
 func TestReplyOnASlowLinkAtTheStop(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		pid := probev1cajun.NewCounterPid(w.Client(), "a")
 		held := w.hold("held")
 
@@ -126,7 +123,7 @@ func TestReplyOnASlowLinkAtTheStop(t *testing.T) {
 		})
 		receive(t, "the handler", held.entered)
 		stopped := async(func() (bool, error) { return true, runUntilSignal(w.Node(0)) })
-		during(time.Second)
+		time.Sleep(time.Second)
 		w.Faults(link.Faults{Seed: 1, Delay: 3 * time.Second})
 		held.release()
 
@@ -158,7 +155,7 @@ func TestRepliesInTheSendBufferOfTCP(t *testing.T) {
 	const calls = 30
 
 	stage := newStage()
-	stores := cajun.Options(cajun.WithMetadata(memmeta.New()), cajun.WithState(memstate.New()), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	stores := cajun.Options(cajun.WithMetadata(memmeta.New()), cajun.WithState(memstate.New()), harness.Quiet())
 	start := func(opts ...cajun.Option) *cajun.Node {
 		node, err := cajun.Start(testContext(t), stores, cajun.Options(opts...), neutral.Options(t))
 		if err != nil {
@@ -169,7 +166,7 @@ func TestRepliesInTheSendBufferOfTCP(t *testing.T) {
 	}
 	host := start(probev1cajun.HostEcho(func(self *cajun.Self) (*echo, error) { return &echo{stage: stage, self: self}, nil }))
 	client := start(cajun.WithClientOnly(), cajun.WithTransport(slowReader{connectlink.New()}))
-	held := (&world{stage: stage, t: t}).hold("held")
+	held := (&probes{World: &harness.World{TB: t}, stage: stage}).hold("held")
 
 	var results []<-chan answer[*probev1.EchoReply]
 	for i := range calls {

@@ -15,9 +15,9 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -26,9 +26,8 @@ import (
 // TestOpeningStreamDoesNotBlockActor checks that an actor serves other calls although the node that opens a stream
 // cannot be reached.
 func TestOpeningStreamDoesNotBlockActor(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		ctx := testContext(t)
 		p := w.counterOn(0, 1, "stuck")
 		gate := w.hold("hold")
@@ -58,10 +57,9 @@ func TestOpeningStreamDoesNotBlockActor(t *testing.T) {
 // TestReplyInsteadOfStream checks the error if the other node sends a single reply. Its version of the service has no
 // stream there.
 func TestReplyInsteadOfStream(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(tap))
+		w := startProbes(t, 2, cajun.WithTransport(tap))
 		ctx := testContext(t)
 		p := w.counterOn(0, 1, "older")
 		owner := w.Node(1).ID()
@@ -107,7 +105,7 @@ func TestInterceptorAnswersInsteadOfStream(t *testing.T) {
 		"inbound swallowed":  {cajun.WithInbound(swallow)},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				p := w.counterOn(0, owner, "answered")
 				w.on("fail", func(context.Context, *cajun.Self) error { return connect.NewError(connect.CodeAborted, "no") })
@@ -131,7 +129,7 @@ func TestStreamOutlivesTimeoutOfInterceptor(t *testing.T) {
 			return next(ctx, c, req)
 		}
 	})
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "bounded")
 		s := watch(ctx, t, p, "")
@@ -156,7 +154,7 @@ func TestStreamOutlivesTimeoutOfInterceptor(t *testing.T) {
 // TestDrainLetsStreamsOpen checks that a drain does not cancel a short turn that opens a stream. The stream then ends
 // with an error that asks the reader to open it again.
 func TestDrainLetsStreamsOpen(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		if owner == 0 {
 			t.Skip("the caller's own node is not drained")
 		}
@@ -193,7 +191,7 @@ func TestDrainLetsStreamsOpen(t *testing.T) {
 
 // TestReceiveAfterEndOfStream checks that Receive returns the same end or error again after a stream has ended.
 func TestReceiveAfterEndOfStream(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "ended")
 		var yielded atomic.Int64
@@ -251,11 +249,10 @@ func TestFailedStreamHandlerLeavesNothing(t *testing.T) {
 	method := cajun.NewStream[*probev1.GetRequest, *probev1.AddReply](kind, "Follow", cajun.MethodOptions{})
 	for name, end := range badEnds {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				ctx := testContext(t)
 				var runs atomic.Int32
-				w := newWorld(t, 1, cajun.Host(kind, func(self *cajun.Self) (*follower, error) {
+				w := startProbes(t, 1, cajun.Host(kind, func(self *cajun.Self) (*follower, error) {
 					return &follower{self, func(ctx context.Context, self *cajun.Self) error {
 						if _, err := probev1cajun.NewCounterPid(self, "called").AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 							return err
@@ -284,7 +281,7 @@ func TestFailedStreamHandlerLeavesNothing(t *testing.T) {
 // TestScheduleRefusesStreamMethod checks that a timer cannot call a method with a stream, and that Schedule does not
 // call it either.
 func TestScheduleRefusesStreamMethod(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "scheduled")
 		err := cajun.Schedule(ctx, func(ctx context.Context, req *probev1.GetRequest) error {
@@ -324,7 +321,7 @@ func TestStreamErrorArrivesWhileIteratorBlocks(t *testing.T) {
 		"error": {err: connect.NewError(connect.CodeOutOfRange, "enough"), code: connect.CodeOutOfRange},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				p := w.counterOn(0, owner, "lingering")
 				w.onWatch("lingering", func(ctx context.Context) iter.Seq2[*probev1.AddReply, error] {
@@ -345,7 +342,7 @@ func TestStreamErrorArrivesWhileIteratorBlocks(t *testing.T) {
 
 // TestIteratorThatIgnoresItsContext checks that readers get the end of their stream although the iterator still runs.
 func TestIteratorThatIgnoresItsContext(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "stubborn")
 		release := make(chan struct{})
@@ -389,7 +386,7 @@ func TestIteratorThatIgnoresItsContext(t *testing.T) {
 // TestCloseWhileStreamOpens checks that closing a stream does not wait for the handler that opens it, and ends the
 // handler's context.
 func TestCloseWhileStreamOpens(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		p := w.counterOn(0, owner, "opening")
 		var ended atomic.Bool
 		entered := make(chan struct{})

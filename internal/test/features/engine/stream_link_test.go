@@ -12,9 +12,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -23,7 +23,7 @@ import (
 // TestFlowControlWithUnevenEvents sends small and large events in turn. A large event must not wait after its reader
 // has read the earlier ones.
 func TestFlowControlWithUnevenEvents(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "uneven")
 		w.onWatch("uneven", func(context.Context) iter.Seq2[*probev1.AddReply, error] {
@@ -54,10 +54,9 @@ func TestFlowControlWithUnevenEvents(t *testing.T) {
 // TestStreamRecoversAfterBrokenLink drops an event and breaks the link. The event must be sent again at once, and not
 // only with the next periodic probe.
 func TestStreamRecoversAfterBrokenLink(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(tap))
+		w := startProbes(t, 2, cajun.WithTransport(tap))
 		ctx := testContext(t)
 		p := w.counterOn(0, 1, "broken")
 		s := watch(ctx, t, p, "")
@@ -94,7 +93,7 @@ func TestFailedStreamsLeaveNothing(t *testing.T) {
 		return func(_ string, f link.Frame) bool { return !which(f) }
 	}
 	type setting struct {
-		w      *world
+		w      *probes
 		p      probev1cajun.CounterPid
 		gate   *turnstile
 		cancel func()
@@ -150,10 +149,9 @@ func TestFailedStreamsLeaveNothing(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				tap := newTap()
-				w := newWorld(t, 2, cajun.WithTransport(tap))
+				w := startProbes(t, 2, cajun.WithTransport(tap))
 				p := w.counterOn(0, 1, "leak")
 				var yielded atomic.Int64
 				w.onWatch("three", counting(3, &yielded))
@@ -191,10 +189,9 @@ func TestFailedStreamsLeaveNothing(t *testing.T) {
 
 // TestInvalidStreamFrames sends frames with wrong IDs and numbers. They must not disturb an open stream.
 func TestInvalidStreamFrames(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		w := newWorld(t, 2, cajun.WithTransport(tap))
+		w := startProbes(t, 2, cajun.WithTransport(tap))
 		ctx := testContext(t)
 		p := w.counterOn(0, 1, "odd")
 		var id atomic.Uint64

@@ -86,7 +86,7 @@ func counting(n int64, yielded *atomic.Int64) func(context.Context) iter.Seq2[*p
 
 // TestStreamFollowsActor checks that readers get each later state of a counter, but no state of a failed turn.
 func TestStreamFollowsActor(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "followed")
 		w.on("fail", func(context.Context, *cajun.Self) error { return errors.New("no") })
@@ -114,7 +114,7 @@ func TestStreamFollowsActor(t *testing.T) {
 // TestStreamEndsLikeItsIterator checks the end that a reader gets when the iterator returns, fails, panics or yields
 // an invalid event.
 func TestStreamEndsLikeItsIterator(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "ending")
 		var yielded atomic.Int64
@@ -160,7 +160,7 @@ func TestStreamEndsLikeItsIterator(t *testing.T) {
 // TestErrorsOfOpeningStreams checks the errors of streams that cannot be opened. Then the context of the handler
 // ends.
 func TestErrorsOfOpeningStreams(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "refused")
 		var life context.Context
@@ -200,7 +200,7 @@ func TestErrorsOfOpeningStreams(t *testing.T) {
 
 // TestSlowReaderDelaysOnlyItsStream checks that one slow reader does not delay another reader of the same actor.
 func TestSlowReaderDelaysOnlyItsStream(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "slow")
 		var slow, fast atomic.Int64
@@ -228,7 +228,7 @@ func TestSlowReaderDelaysOnlyItsStream(t *testing.T) {
 // TestFlowControlLimitsBytes checks that the events that are sent ahead of the reader are limited by their size, and
 // not only by their number.
 func TestFlowControlLimitsBytes(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "large")
 		var yielded atomic.Int64
@@ -258,7 +258,7 @@ func TestFlowControlLimitsBytes(t *testing.T) {
 // TestStreamEndsWhenReaderLeaves checks that the context of a stream ends when its reader leaves, in each possible
 // way.
 func TestStreamEndsWhenReaderLeaves(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "left")
 		over := make(chan error, 1)
@@ -301,7 +301,7 @@ func TestStreamEndsWhenReaderLeaves(t *testing.T) {
 // TestStreamOfMovedActor checks that a stream does not delay a drain. It ends with an error that asks the reader to
 // open it again.
 func TestStreamOfMovedActor(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		if owner == 0 {
 			t.Skip("the caller's own node is not drained")
@@ -324,7 +324,7 @@ func TestStreamOfMovedActor(t *testing.T) {
 
 // TestStreamOfFailedNode checks that a stream ends with an error when the node of its actor is killed or paused.
 func TestStreamOfFailedNode(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		if owner == 0 {
 			t.Skip("the caller's own node is not killed")
@@ -353,7 +353,7 @@ func TestStreamOfFailedNode(t *testing.T) {
 
 // TestStreamOfClosedNode checks that a stream ends at once when the node of its actor is closed.
 func TestStreamOfClosedNode(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "closed")
 		s := watch(ctx, t, p, "")
@@ -372,7 +372,7 @@ func TestStreamOfClosedNode(t *testing.T) {
 // TestStreamKeepsItsActorInMemory checks that an actor with an open stream has no idle timeout, but can still ask for
 // passivation.
 func TestStreamKeepsItsActorInMemory(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "idle") // the idle timeout is two seconds
 		w.forgetHooks()
@@ -405,7 +405,7 @@ func TestStreamKeepsItsActorInMemory(t *testing.T) {
 // TestStreamOverBadLink checks that each event arrives once and in order, although the link loses, repeats and
 // reorders frames.
 func TestStreamOverBadLink(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := t.Context()
 		p := w.counterOn(0, owner, "bad")
 		var yielded atomic.Int64
@@ -435,7 +435,7 @@ func TestStreamOverBadLink(t *testing.T) {
 
 // TestStreamCanBeReadOnlyOnce checks the error of a second loop over the events of a stream.
 func TestStreamCanBeReadOnlyOnce(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "twice")
 		var yielded atomic.Int64
@@ -455,7 +455,7 @@ func TestStreamCanBeReadOnlyOnce(t *testing.T) {
 // TestIteratorMayCallActors checks that the iterator of a stream may call actors, its own actor included. Its calls
 // belong to no turn.
 func TestIteratorMayCallActors(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "calling")
 		w.onWatch("call", func(ctx context.Context) iter.Seq2[*probev1.AddReply, error] {

@@ -2,16 +2,15 @@ package engine_test
 
 import (
 	"context"
-	"log/slog"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -23,9 +22,8 @@ const untilAbandoned = 6 * time.Minute
 
 func TestMetricsOfStuckHandlers(t *testing.T) {
 	neutral.Except(t, neutral.NoMetrics) // the test reads metrics
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, harness.Quiet())
 		w.hold("stuck")
 		const stuck, abandoned = `cajun_handlers_stuck_total{cajun_kind="probe.v1.Counter"}`,
 			`cajun_handlers_abandoned_total{cajun_kind="probe.v1.Counter"}`
@@ -41,7 +39,7 @@ func TestMetricsOfStuckHandlers(t *testing.T) {
 
 // TestStuckHandlerOfStream checks that the abandonment ends the streams of the old instance, and that its events reach nobody.
 func TestStuckHandlerOfStream(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		pid := w.counterOn(0, owner, "a")
 		held := w.hold("stuck")
 		firstError := func(script string) (struct{}, error) {
@@ -73,15 +71,14 @@ func TestStuckHandlerOfStream(t *testing.T) {
 		if err != nil || reply.GetSum() != 1 {
 			t.Errorf("the next call gets %v, %v", reply, err)
 		}
-	}, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	}, harness.Quiet())
 }
 
 // TestStuckHandlerOnCallersGoroutine blocks a handler that was always quick. Its caller stays blocked, but not its actor.
 func TestStuckHandlerOnCallersGoroutine(t *testing.T) {
 	neutral.Except(t, neutral.Outbound) // an interceptor passes on a context with a deadline
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, harness.Quiet())
 		pid := probev1cajun.NewEchoPid(w.Node(0), "a")
 		held := w.hold("stuck")
 		echo := func(ctx context.Context, text string) (*probev1.EchoReply, error) {
@@ -147,8 +144,7 @@ func TestRaisedTimeoutPreventsAbandonment(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				kind := &cajun.Kind{Name: "probe.v1.Slow", Shards: 1}
 				options := cajun.MethodOptions{Timeout: c.methodTimeout}
 				call := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Call", options)
@@ -156,7 +152,7 @@ func TestRaisedTimeoutPreventsAbandonment(t *testing.T) {
 				host := cajun.HostWithState(kind, func(_ *cajun.Self, state *probev1.EchoReply) (*slowActor, error) {
 					return &slowActor{state, c.actor.inHook, c.actor.inHandlers}, nil
 				}, cajun.Handle(call, (*slowActor).call), cajun.HandleOneWay(note, (*slowActor).note))
-				cluster := neutral.Start(t, 1, host, cajun.WithCallTimeout(c.ofTheNode), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+				cluster := harness.Start(t, 1, host, cajun.WithCallTimeout(c.ofTheNode), harness.Quiet())
 				pid := cajun.NewPid(cluster.Node(0), kind, "a")
 
 				hurried, cancel := context.WithTimeout(t.Context(), time.Second)

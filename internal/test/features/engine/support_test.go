@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 )
@@ -253,29 +254,25 @@ func (e *echo) NoteSure(ctx context.Context, r *probev1.EchoRequest) error {
 	return e.Note(ctx, r)
 }
 
-// testContext returns a context with the time limit for one step of a test.
-func testContext(t testing.TB) context.Context {
-	limit := 20 * time.Second
+// stepLimit returns the time limit for one step of a test.
+func stepLimit() time.Duration {
 	if inBubble() {
-		limit = 10 * time.Minute
+		return 10 * time.Minute
 	}
-	ctx, cancel := context.WithTimeout(t.Context(), limit)
+	return 20 * time.Second
+}
+
+// testContext returns a context that ends after stepLimit.
+func testContext(t testing.TB) context.Context {
+	ctx, cancel := context.WithTimeout(t.Context(), stepLimit())
 	t.Cleanup(cancel)
 	return ctx
 }
 
-// eventually polls until the condition holds, with growing pauses.
+// eventually is harness.Until with stepLimit.
 func eventually(t testing.TB, what string, holds func() bool) {
 	t.Helper()
-	ctx := testContext(t)
-	for pause := 2 * time.Millisecond; !holds(); pause += pause / 8 {
-		timer := time.NewTimer(pause)
-		select {
-		case <-timer.C:
-		case <-ctx.Done():
-			t.Fatalf("timeout while waiting for this condition: %s", what)
-		}
-	}
+	harness.Until(t, stepLimit(), what, holds)
 }
 
 // wantOutcome checks the outcome of an error, and that its text contains the mentions.

@@ -12,9 +12,9 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -24,7 +24,7 @@ import (
 // TestTimerThatSetsItselfAgain checks a timer whose handler always sets the same timer again. The limit for chains of
 // messages does not apply, because time passes in between.
 func TestTimerThatSetsItselfAgain(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		again := &probev1.AddRequest{Amount: 1, Script: "again"}
 		w.on("again", func(ctx context.Context, self *cajun.Self) error {
@@ -34,7 +34,7 @@ func TestTimerThatSetsItselfAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		const long = 3 * cajun.MaxHops
-		during(long * time.Second)
+		time.Sleep(long * time.Second)
 		if n := w.runsOf(key(a)); n < long*9/10 {
 			t.Errorf("the timer has called %d times in %d seconds", n, long)
 		}
@@ -53,7 +53,7 @@ func (s *lateAgendas) wrap(inner state.Store) state.Store {
 func (s *lateAgendas) agenda(ctx context.Context, id state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
 	page, err := next(ctx, id, after, limit)
 	if len(page) > 0 && s.late.Load() {
-		during(3 * time.Second)
+		time.Sleep(3 * time.Second)
 	}
 	return page, err
 }
@@ -61,10 +61,9 @@ func (s *lateAgendas) agenda(ctx context.Context, id state.Shard, after string, 
 // TestTimerSetDuringTakeover sets a timer while a new owner reads the agenda of its shard. The old entry in the
 // agenda must not replace the new due time.
 func TestTimerSetDuringTakeover(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := new(lateAgendas)
-		w := newWorld(t, 2, cajun.WithState(store.wrap(memstate.New())))
+		w := startProbes(t, 2, cajun.WithState(store.wrap(memstate.New())))
 		a := w.counterOn(0, 1, "a")
 		set := func(after time.Duration) {
 			t.Helper()
@@ -73,14 +72,14 @@ func TestTimerSetDuringTakeover(t *testing.T) {
 			}
 		}
 		set(time.Hour)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		store.late.Store(true)
 		w.Kill(1)
 		if _, err := a.Get(testContext(t), &probev1.GetRequest{}); err != nil {
 			t.Fatal(err)
 		}
 		set(5 * time.Second)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		if n := w.runsOf(key(a)); n != 2 { // one run of Get and one call of the timer
 			t.Errorf("the handlers of the actor ran %d times, want 2", n)
 		}
@@ -89,7 +88,7 @@ func TestTimerSetDuringTakeover(t *testing.T) {
 
 // TestTimersThatAreNeverDue checks that a timer is refused if its due time is later than the largest possible time.
 func TestTimersThatAreNeverDue(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	a := w.counterOn(0, 0, "a")
 	for _, timer := range []cajun.Timer{{Name: "t", After: math.MaxInt64}, {Name: "t", Every: math.MaxInt64},
 		{Name: "t", At: year9999}, {Name: "t", At: time.Unix(1<<62, 0)}} {
@@ -103,16 +102,15 @@ func TestTimersThatAreNeverDue(t *testing.T) {
 
 // TestTimersOfHooks checks that OnActivate can set a timer for its own actor.
 func TestTimersOfHooks(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		ctx := testContext(t)
 		pid := w.counterOn(0, 1, "a")
 		began := time.Now()
 		w.hook = func(ctx context.Context, self *cajun.Self) error {
 			return cajun.Schedule(ctx, counterFrom(self, self.Key()).Note, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "tick", After: time.Second})
 		}
-		during(time.Minute) // the actor leaves memory
+		time.Sleep(time.Minute) // the actor leaves memory
 		if _, err := pid.Add(ctx, &probev1.AddRequest{}); err != nil {
 			t.Error(err)
 		}
@@ -124,7 +122,7 @@ func TestTimersOfHooks(t *testing.T) {
 // TestTimerCallSendsMessage checks that a message is delivered if a call of a timer has sent it and nobody else calls
 // the actor.
 func TestTimerCallSendsMessage(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		source := w.counterOn(0, 2, "source")
 		target := w.counterOn(0, owner, "target")
@@ -134,7 +132,7 @@ func TestTimerCallSendsMessage(t *testing.T) {
 		if err := cajun.Schedule(ctx, source.Note, &probev1.AddRequest{Amount: 1, Script: "send"}, cajun.Timer{Name: "tick", After: 500 * time.Millisecond}); err != nil {
 			t.Fatal(err)
 		}
-		during(600 * time.Millisecond)
+		time.Sleep(600 * time.Millisecond)
 		r, err := target.Get(ctx, &probev1.GetRequest{})
 		if err != nil || r.GetSum() != 1 {
 			t.Errorf("100 ms after the call of the timer, the receiver has %v, %v, want the sum 1", r, err)
@@ -145,7 +143,7 @@ func TestTimerCallSendsMessage(t *testing.T) {
 // TestTimerOfActorWithLargeState checks that a timer can still call when the state of its actor almost fills a
 // commit.
 func TestTimerOfActorWithLargeState(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 1, "b")
 		w.chain("chain", step{b, &probev1.AddRequest{Amount: 1}})
@@ -155,7 +153,7 @@ func TestTimerOfActorWithLargeState(t *testing.T) {
 		if _, err := a.Add(testContext(t), &probev1.AddRequest{Labels: nearlyFull()}); err != nil {
 			t.Fatal(err)
 		}
-		during(3 * time.Minute)
+		time.Sleep(3 * time.Minute)
 		w.sumOf(t, a, 1)
 		w.sumOf(t, b, 1)
 	})
@@ -166,7 +164,7 @@ func TestTimerOfActorWithLargeState(t *testing.T) {
 func TestLargeTimerOfActorWithLargeState(t *testing.T) {
 	for _, how := range []string{"fails", "succeeds"} {
 		t.Run(how, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				a := w.counterOn(0, owner, "a")
 				w.on("tick", func(context.Context, *cajun.Self) error {
 					if how == "fails" {
@@ -180,7 +178,7 @@ func TestLargeTimerOfActorWithLargeState(t *testing.T) {
 				if _, err := a.Add(testContext(t), &probev1.AddRequest{Labels: nearlyFull()}); err != nil {
 					t.Fatal(err)
 				}
-				during(70 * time.Second) // ten seconds after the due time
+				time.Sleep(70 * time.Second) // ten seconds after the due time
 				// Dead letters and runs, including the run of Add.
 				want := map[string][2]int{"fails": {1, 4}, "succeeds": {0, 2}}[how]
 				if got := [2]int{len(w.deadLetters(t)), w.runsOf(key(a))}; got != want {
@@ -193,7 +191,7 @@ func TestLargeTimerOfActorWithLargeState(t *testing.T) {
 
 // TestMessageWithLargeHeaders checks that headers count for the maximum size of stored requests.
 func TestMessageWithLargeHeaders(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		ctx := testContext(t)
 		for _, k := range []string{"a", "b", "c"} {
@@ -209,9 +207,8 @@ func TestMessageWithLargeHeaders(t *testing.T) {
 // due.
 func TestBusyActorsWithTimers(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		ctx := testContext(t)
 		w.hold("wait")
 		for i := range 600 {
@@ -221,7 +218,7 @@ func TestBusyActorsWithTimers(t *testing.T) {
 			}
 		}
 		w.Kill(1)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		n := 0
 		for i := range 600 {
 			e := probev1cajun.NewEchoPid(w.Node(0), fmt.Sprint("e", i))
@@ -230,12 +227,12 @@ func TestBusyActorsWithTimers(t *testing.T) {
 			go e.Echo(ctx, &probev1.EchoRequest{Text: "wait"})
 			n++
 		}
-		during(10 * time.Minute)
+		time.Sleep(10 * time.Minute)
 		c := counterFrom(w.Node(0), "c")
 		if err := cajun.Schedule(testContext(t), c.NoteSure, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "t", After: time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		r, err := c.Get(testContext(t), &probev1.GetRequest{})
 		if err != nil || r.GetSum() != 1 {
 			t.Errorf("a timer of one second has called %d times after a minute, want 1: %v", r.GetSum(), err)

@@ -21,29 +21,21 @@ import (
 // timedCounter is a counter with the timer "t", which adds 1 every ten seconds.
 type timedCounter struct {
 	cajun.TimerHandle
-	t   *testing.T
-	w   *world
+	w   *probes
 	pid probev1cajun.CounterPid
 }
 
 var everyTenSeconds = cajun.Timer{Name: "t", After: 10 * time.Second, Every: 10 * time.Second}
 
-func newTimedCounter(t *testing.T, w *world, owner int) timedCounter {
+func newTimedCounter(t *testing.T, w *probes, owner int) timedCounter {
 	pid := w.counterOn(0, owner, "timed")
-	c := timedCounter{cajun.TimerOf(pid, "t"), t, w, pid}
-	c.must(c.set(testContext(t), everyTenSeconds))
+	c := timedCounter{cajun.TimerOf(pid, "t"), w, pid}
+	w.Must(c.set(testContext(t), everyTenSeconds))
 	return c
 }
 
 func (c timedCounter) set(ctx context.Context, timer cajun.Timer) error {
 	return cajun.Schedule(ctx, c.pid.NoteOnce, &probev1.AddRequest{Amount: 1, Script: "tick"}, timer)
-}
-
-func (c timedCounter) must(err error) {
-	c.t.Helper()
-	if err != nil {
-		c.t.Fatal(err)
-	}
 }
 
 // inHandler runs f in a handler of the counter.
@@ -55,19 +47,19 @@ func (c timedCounter) inHandler(ctx context.Context, f func(context.Context) err
 
 // want waits, and compares the number of calls and the pause.
 func (c timedCounter) want(after time.Duration, calls int64, paused bool) {
-	c.t.Helper()
+	c.w.Helper()
 	time.Sleep(after)
-	reply, err := c.pid.Get(c.t.Context(), new(probev1.GetRequest))
-	c.must(err)
-	status, err := c.Status(c.t.Context())
-	c.must(err)
+	reply, err := c.pid.Get(c.w.TB.Context(), new(probev1.GetRequest))
+	c.w.Must(err)
+	status, err := c.Status(c.w.TB.Context())
+	c.w.Must(err)
 	if reply.GetSum() != calls || status.Paused != paused {
-		c.t.Fatalf("the timer has made %d calls, and has the status %+v, want %d calls and the pause %v", reply.GetSum(), status, calls, paused)
+		c.w.Fatalf("the timer has made %d calls, and has the status %+v, want %d calls and the pause %v", reply.GetSum(), status, calls, paused)
 	}
 }
 
 func TestTimerHandle(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := t.Context()
 		c := newTimedCounter(t, w, owner)
 		status, err := c.Status(ctx)
@@ -76,15 +68,15 @@ func TestTimerHandle(t *testing.T) {
 			t.Fatalf("the status is %+v, %v", status, err)
 		}
 
-		c.must(c.Pause(ctx))
+		w.Must(c.Pause(ctx))
 		c.want(25*time.Second, 0, true)
 		for range 2 {
-			c.must(c.Trigger(cajun.WithIdempotencyKey(ctx, "once")))
+			w.Must(c.Trigger(cajun.WithIdempotencyKey(ctx, "once")))
 		}
 		c.want(time.Second, 1, true)
-		c.must(c.Resume(ctx))
+		w.Must(c.Resume(ctx))
 		c.want(time.Second, 2, false)
-		c.must(c.Skip(ctx))
+		w.Must(c.Skip(ctx))
 		c.want(10*time.Second, 2, false)
 
 		w.on("tick", func(context.Context, *cajun.Self) error { return errors.New("broken") })
@@ -93,7 +85,7 @@ func TestTimerHandle(t *testing.T) {
 			t.Errorf("the status of a failing timer is %+v, %v", status, err)
 		}
 
-		c.must(c.set(ctx, cajun.Timer{Name: "t", Cron: "0 2 * * *", Zone: "Europe/Berlin"}))
+		w.Must(c.set(ctx, cajun.Timer{Name: "t", Cron: "0 2 * * *", Zone: "Europe/Berlin"}))
 		if status, err := c.Status(ctx); err != nil || status.Cron != "0 2 * * *" || status.Zone != "Europe/Berlin" || status.Every != 0 {
 			t.Errorf("the status of a cron timer is %+v, %v", status, err)
 		}
@@ -102,7 +94,7 @@ func TestTimerHandle(t *testing.T) {
 
 // TestMissingTimer removes a timer as an operator, and then asks for it from outside and in a handler.
 func TestMissingTimer(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		c := newTimedCounter(t, w, owner)
 		for _, want := range []bool{true, false} {
@@ -122,8 +114,8 @@ func TestMissingTimer(t *testing.T) {
 			}
 			return nil
 		}
-		c.must(wantMissing(ctx))
-		c.must(c.inHandler(ctx, wantMissing))
+		w.Must(wantMissing(ctx))
+		w.Must(c.inHandler(ctx, wantMissing))
 		wantOutcome(t, cajun.TimerOf(nil, "t").Pause(ctx), guarantee.NotExecuted, "Pid is empty")
 		wantOutcome(t, cajun.TimerOf(c.pid, "").Pause(ctx), guarantee.NotExecuted, "no name")
 	})
@@ -131,7 +123,7 @@ func TestMissingTimer(t *testing.T) {
 
 // TestOwnTimer checks that a handler sees its changes of a timer, and that they commit or roll back with its transaction.
 func TestOwnTimer(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := t.Context()
 		c := newTimedCounter(t, w, owner)
 		isPaused := func(ctx context.Context) error {
@@ -158,19 +150,19 @@ func TestOwnTimer(t *testing.T) {
 		}
 		c.want(time.Second, 0, false)
 
-		c.must(c.inHandler(ctx, pauseAndTrigger))
+		w.Must(c.inHandler(ctx, pauseAndTrigger))
 		c.want(15*time.Second, 1, true)
 		w.on("read", func(ctx context.Context, _ *cajun.Self) error {
 			wantOutcome(t, c.Resume(ctx), guarantee.NotExecuted, "NO_SIDE_EFFECTS")
 			return isPaused(ctx)
 		})
 		_, err = c.pid.Get(ctx, &probev1.GetRequest{Script: "read"})
-		c.must(err)
+		w.Must(err)
 
-		c.must(c.inHandler(ctx, func(ctx context.Context) error { return errors.Join(c.Resume(ctx), c.set(ctx, everyTenSeconds)) }))
+		w.Must(c.inHandler(ctx, func(ctx context.Context) error { return errors.Join(c.Resume(ctx), c.set(ctx, everyTenSeconds)) }))
 		c.want(time.Second, 1, false)
-		c.must(c.Pause(ctx))
-		c.must(c.inHandler(ctx, func(ctx context.Context) error {
+		w.Must(c.Pause(ctx))
+		w.Must(c.inHandler(ctx, func(ctx context.Context) error {
 			return errors.Join(cajun.Unschedule(ctx, c.pid, "t"), c.set(ctx, everyTenSeconds))
 		}))
 		c.want(time.Second, 1, false)
@@ -179,7 +171,7 @@ func TestOwnTimer(t *testing.T) {
 
 // TestTimerPausesItself wants no second call for the tick whose handler has paused the timer.
 func TestTimerPausesItself(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		c := newTimedCounter(t, w, owner)
 		w.on("tick", func(ctx context.Context, _ *cajun.Self) error {
 			call, _ := cajun.CallFrom(ctx)
@@ -190,7 +182,7 @@ func TestTimerPausesItself(t *testing.T) {
 			return c.Pause(ctx)
 		})
 		c.want(11*time.Second, 1, true)
-		c.must(c.Resume(t.Context()))
+		w.Must(c.Resume(t.Context()))
 		c.want(time.Second, 1, false)
 		c.want(20*time.Second, 2, true)
 	})
@@ -198,7 +190,7 @@ func TestTimerPausesItself(t *testing.T) {
 
 // TestTimerOfStatelessActor reads and changes a timer in a handler whose actor is not loaded.
 func TestTimerOfStatelessActor(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		pid := w.echoOn(0, owner, "timed")
 		timer := cajun.TimerOf(pid, "t")
 		w.on("pause", func(ctx context.Context, _ *cajun.Self) error {
@@ -218,7 +210,7 @@ func TestTimerOfStatelessActor(t *testing.T) {
 
 // TestTimerOfAnotherActorIsRefused uses a timer in transactions that could not roll it back.
 func TestTimerOfAnotherActorIsRefused(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		c := newTimedCounter(t, w, owner)
 		try := func(ctx context.Context) error {
 			_, read := c.Status(ctx)
@@ -227,16 +219,16 @@ func TestTimerOfAnotherActorIsRefused(t *testing.T) {
 			}
 			return nil
 		}
-		other := timedCounter{t: t, w: w, pid: w.counterOn(0, owner, "other")}
-		c.must(other.inHandler(t.Context(), try))
-		c.must(cajun.Atomically(t.Context(), w.Node(0), try))
+		other := timedCounter{w: w, pid: w.counterOn(0, owner, "other")}
+		w.Must(other.inHandler(t.Context(), try))
+		w.Must(cajun.Atomically(t.Context(), w.Node(0), try))
 		c.want(time.Second, 0, false)
 	})
 }
 
 // TestTimerTriggersItself wants an end of the chain, as for messages.
 func TestTimerTriggersItself(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		c := newTimedCounter(t, w, owner)
 		refused := make(chan error, 8)
 		w.on("tick", func(ctx context.Context, _ *cajun.Self) error {
@@ -245,14 +237,14 @@ func TestTimerTriggersItself(t *testing.T) {
 			}
 			return nil
 		})
-		c.must(c.Trigger(t.Context()))
+		w.Must(c.Trigger(t.Context()))
 		wantOutcome(t, receive(t, "a refusal", refused), guarantee.NotExecuted, "chain")
 	})
 }
 
 // BenchmarkTimerHandle measures requests from a client node, with the stores and the link in memory. Schedule is the baseline.
 func BenchmarkTimerHandle(b *testing.B) {
-	w := newWorld(b, 1)
+	w := startProbes(b, 1)
 	ctx := b.Context()
 	pid := probev1cajun.NewCounterPid(w.Client(), "bench")
 	timer := cajun.TimerOf(pid, "t")

@@ -11,9 +11,9 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -22,15 +22,14 @@ import (
 
 // manyTimers is a counter with more timers than a load reads. Each call of a timer counts its name.
 type manyTimers struct {
-	*world
-	t   *testing.T
+	*probes
 	pid probev1cajun.CounterPid
 	// read counts the timers that the store has returned. failures is the number of further reads of rows that fail.
 	read, failures atomic.Int64
 }
 
 func newManyTimers(t *testing.T, n int, after func(i int) time.Duration) *manyTimers {
-	m := &manyTimers{t: t}
+	m := new(manyTimers)
 	count := func(rows []state.Row) {
 		for _, row := range rows {
 			if strings.HasPrefix(row.Name, "t/") {
@@ -53,10 +52,10 @@ func newManyTimers(t *testing.T, n int, after func(i int) time.Duration) *manyTi
 			return page, err
 		},
 	})
-	m.world = newWorld(t, 2, cajun.WithState(store))
+	m.probes = startProbes(t, 2, cajun.WithState(store))
 	m.pid = m.counterOn(0, 1, "many")
 	for first := 0; first < n; first += 50 {
-		m.must(m.inHandler(func(ctx context.Context, _ *cajun.Self) (err error) {
+		m.Must(m.inHandler(func(ctx context.Context, _ *cajun.Self) (err error) {
 			for i := first; i < first+50 && err == nil; i++ {
 				err = m.set(ctx, i, after(i))
 			}
@@ -66,13 +65,6 @@ func newManyTimers(t *testing.T, n int, after func(i int) time.Duration) *manyTi
 	return m
 }
 
-func (m *manyTimers) must(err error) {
-	m.t.Helper()
-	if err != nil {
-		m.t.Fatal(err)
-	}
-}
-
 func (m *manyTimers) set(ctx context.Context, i int, after time.Duration) error {
 	name := fmt.Sprint(i)
 	return cajun.Schedule(ctx, m.pid.NoteOnce, &probev1.AddRequest{Labels: map[string]int64{name: 1}}, cajun.Timer{Name: name, After: after})
@@ -80,36 +72,35 @@ func (m *manyTimers) set(ctx context.Context, i int, after time.Duration) error 
 
 func (m *manyTimers) inHandler(f func(context.Context, *cajun.Self) error) error {
 	m.on("do", f)
-	_, err := m.pid.AddOnce(m.t.Context(), &probev1.AddRequest{Script: "do"})
+	_, err := m.pid.AddOnce(m.TB.Context(), &probev1.AddRequest{Script: "do"})
 	return err
 }
 
 func (m *manyTimers) passivate() {
-	m.must(m.inHandler(func(_ context.Context, self *cajun.Self) error {
+	m.Must(m.inHandler(func(_ context.Context, self *cajun.Self) error {
 		self.Passivate()
 		return nil
 	}))
-	during(time.Second)
+	time.Sleep(time.Second)
 }
 
 func (m *manyTimers) fired() map[string]int64 {
-	reply, err := m.pid.AddOnce(m.t.Context(), new(probev1.AddRequest))
-	m.must(err)
+	reply, err := m.pid.AddOnce(m.TB.Context(), new(probev1.AddRequest))
+	m.Must(err)
 	return reply.GetByLabel()
 }
 
 // TestActivationReadsFewTimers counts the timers that an owner reads for a call, a change of a timer, and a timer that is due.
 func TestActivationReadsFewTimers(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const n, few = 1000, 300 // the actor may be loaded twice
 		m := newManyTimers(t, n, func(i int) time.Duration { return time.Duration(n-i) * time.Minute })
 		m.passivate()
 		m.read.Store(0)
 		m.Kill(1)
-		during(90 * time.Second)
-		m.must(m.set(t.Context(), 500, time.Second))
-		during(2 * time.Second)
+		time.Sleep(90 * time.Second)
+		m.Must(m.set(t.Context(), 500, time.Second))
+		time.Sleep(2 * time.Second)
 
 		fired := m.fired()
 		if len(fired) != 2 || fired["999"] != 1 || fired["500"] != 1 {
@@ -123,8 +114,7 @@ func TestActivationReadsFewTimers(t *testing.T) {
 
 // TestUnreadTimersFireOnce changes unread timers in each way, while the actor leaves memory and reads of the store fail.
 func TestUnreadTimersFireOnce(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		const n = 400
 		ctx := t.Context()
 		random := rand.New(rand.NewPCG(seed.First(t), 1))
@@ -159,7 +149,7 @@ func TestUnreadTimersFireOnce(t *testing.T) {
 					return err
 				}
 			case 6: // a timer that is set again keeps its pause
-				m.must(timer.Pause(ctx))
+				m.Must(timer.Pause(ctx))
 				change = func(ctx context.Context) error { return m.set(ctx, i, time.Second) }
 				want[name] = 0
 			}
@@ -171,20 +161,20 @@ func TestUnreadTimersFireOnce(t *testing.T) {
 			isMessage := round%7 == 0 || round%7 == 4 || round%7 == 6
 			switch {
 			case round%3 == 0:
-				m.must(change(ctx))
+				m.Must(change(ctx))
 			case round%3 == 1 || !isMessage:
-				m.must(m.inHandler(inTurn))
+				m.Must(m.inHandler(inTurn))
 			default:
 				m.on("other", inTurn)
 				_, err := neighbour.AddOnce(ctx, &probev1.AddRequest{Script: "other"})
-				m.must(err)
+				m.Must(err)
 			}
-			during(5 * time.Second)
+			time.Sleep(5 * time.Second)
 		}
 
 		m.passivate()
 		m.failures.Store(3)
-		during(2 * time.Hour)
+		time.Sleep(2 * time.Hour)
 		fired := m.fired()
 		for name, calls := range want {
 			if fired[name] != calls {

@@ -19,7 +19,7 @@ func TestManyTimers(t *testing.T) {
 	const each = 10
 	actors := rounds(500, 2000)
 	timers := actors * each
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		if owner == 0 {
 			t.Skip("this test uses the actors of all nodes")
 		}
@@ -45,7 +45,7 @@ func TestManyTimers(t *testing.T) {
 			})
 		}
 		setting.Wait()
-		during(2 * time.Minute)                               // the actors leave memory
+		time.Sleep(2 * time.Minute)                           // the actors leave memory
 		if now := runtime.NumGoroutine(); now > before+1000 { // two nodes keep up to 256 idle workers each
 			t.Errorf("%d goroutines run with %d waiting timers, but only %d without timers", now, timers, before)
 		}
@@ -66,7 +66,7 @@ func TestManyTimers(t *testing.T) {
 // TestTimersOfHandlers checks that a handler can set and remove timers of its own and of other actors. The changes
 // are undone if the turn fails.
 func TestTimersOfHandlers(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 1, "b")
@@ -93,18 +93,18 @@ func TestTimersOfHandlers(t *testing.T) {
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "set"}); err == nil {
 			t.Fatal("the call returned no error although its handler failed")
 		}
-		during(10 * time.Second)
+		time.Sleep(10 * time.Second)
 		w.sumOf(t, a, 0)
 		w.sumOf(t, b, 0)
 		fail = false
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "set"}); err != nil {
 			t.Fatal(err)
 		}
-		during(4500 * time.Millisecond)
+		time.Sleep(4500 * time.Millisecond)
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "remove"}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, a, 4)
 		w.sumOf(t, b, 4)
 		// A cluster that was started from a copy has the same due times, so the rest of the ID must differ.
@@ -124,7 +124,7 @@ func TestTimersOfHandlers(t *testing.T) {
 
 // TestTimerCallChangesItsTimer checks that the handler of a timer's call can set this timer again, or remove it.
 func TestTimerCallChangesItsTimer(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		w.on("again", func(ctx context.Context, self *cajun.Self) error {
@@ -141,12 +141,12 @@ func TestTimerCallChangesItsTimer(t *testing.T) {
 		if err := cajun.Schedule(ctx, a.Note, &probev1.AddRequest{Amount: 1, Script: "again"}, cajun.Timer{Name: "t"}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, a, 5)
 		if err := cajun.Schedule(ctx, a.Note, &probev1.AddRequest{Amount: 1, Script: "stop"}, cajun.Timer{Name: "u", Every: time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.sumOf(t, a, 6)
 	})
 }
@@ -154,22 +154,22 @@ func TestTimerCallChangesItsTimer(t *testing.T) {
 // TestMissedTimerCalls checks a periodic timer after all nodes were off. It calls once for all missed due times, and
 // then continues with its old due times.
 func TestMissedTimerCalls(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		if err := cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "t", After: time.Minute, Every: time.Minute}); err != nil {
 			t.Fatal(err)
 		}
-		during(150 * time.Second)
+		time.Sleep(150 * time.Second)
 		w.sumOf(t, a, 2)
 		w.Kill(0)
 		w.Kill(1)
-		during(10 * time.Minute)
+		time.Sleep(10 * time.Minute)
 		w.Restart(0)
 		w.Restart(1)
-		during(20 * time.Second)
+		time.Sleep(20 * time.Second)
 		a = counterFrom(w.Node(0), key(a))
 		w.sumOf(t, a, 3) // 12 min 50 s after the start
-		during(30 * time.Second)
+		time.Sleep(30 * time.Second)
 		w.sumOf(t, a, 4) // 13 min 20 s after the start
 	})
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
 )
@@ -22,10 +22,9 @@ import (
 // TestEventsWaitForTheirCommit checks that readers get no event of a turn whose commit failed. The stream then ends,
 // because the actor leaves memory.
 func TestEventsWaitForTheirCommit(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		store := statetest.NewUnreliable(memstate.New(), nil)
-		w := newWorld(t, 2, cajun.WithState(store.Store()))
+		w := startProbes(t, 2, cajun.WithState(store.Store()))
 		ctx := testContext(t)
 		p := w.counterOn(0, 1, "uncommitted")
 		s := watch(ctx, t, p, "")
@@ -53,7 +52,7 @@ func TestEventsWaitForTheirCommit(t *testing.T) {
 // TestEventsOfTurnsInOneCommit publishes in several turns that share a commit. An earlier reader gets all events. A
 // reader that subscribes in between gets only the later ones.
 func TestEventsOfTurnsInOneCommit(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "batched")
 		first := watch(ctx, t, p, "")
@@ -84,7 +83,7 @@ func TestEventsOfTurnsInOneCommit(t *testing.T) {
 // TestSlowSubscriberGetsError checks a subscriber that falls more than the buffer behind. It gets an error at the
 // end, and other subscribers are not affected.
 func TestSlowSubscriberGetsError(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "behind")
 		behind := watch(ctx, t, p, "")
@@ -190,7 +189,7 @@ func TestFirstEventsDoNotFillBuffer(t *testing.T) {
 
 // TestPublishAfterTurn checks that Publish refuses the context of an ended turn.
 func TestPublishAfterTurn(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "late")
 		var turn context.Context

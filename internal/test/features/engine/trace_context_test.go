@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 func withBaggage(ctx context.Context, text string) context.Context {
@@ -32,7 +33,7 @@ func inUnsampledTrace(ctx context.Context) context.Context {
 }
 
 // contexts lets the handlers of some scripts describe their contexts. It returns a function that compares the descriptions.
-func (w *world) contexts(describe func(context.Context) string, want map[string]string) (check func()) {
+func (w *probes) contexts(describe func(context.Context) string, want map[string]string) (check func()) {
 	var mu sync.Mutex
 	got := make(map[string]string)
 	for script := range want {
@@ -44,20 +45,19 @@ func (w *world) contexts(describe func(context.Context) string, want map[string]
 		})
 	}
 	return func() {
-		w.t.Helper()
+		w.Helper()
 		mu.Lock()
 		defer mu.Unlock()
 		if !maps.Equal(got, want) {
-			w.t.Errorf("the handlers have the contexts %q, want %q", got, want)
+			w.Errorf("the handlers have the contexts %q, want %q", got, want)
 		}
 	}
 }
 
 // TestUnsampledTraceTravels checks that all work of a call gets its trace and its baggage, although nothing is recorded.
 func TestUnsampledTraceTravels(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w, _, got := tracedWorld(t, sdk.ParentBased(sdk.AlwaysSample()))
+	harness.FakeTime(t, func(t *testing.T) {
+		w, _, got := startTracedProbes(t, sdk.ParentBased(sdk.AlwaysSample()))
 		near := w.counterOn(0, 0, "near")
 		far := w.counterOn(0, 1, "far")
 		check := w.contexts(func(ctx context.Context) string {
@@ -92,7 +92,7 @@ func TestUnsampledTraceTravels(t *testing.T) {
 
 // TestOutboundInterceptorChangesBaggage checks that the handler gets the baggage that an interceptor passes on.
 func TestOutboundInterceptorChangesBaggage(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		check := w.contexts(func(ctx context.Context) string { return baggage.FromContext(ctx).String() }, map[string]string{"b=2": "b=2", "none": ""})
 		pid := w.counterOn(0, owner, "a")
 		for _, script := range []string{"b=2", "none"} {
@@ -113,7 +113,7 @@ func TestOutboundInterceptorChangesBaggage(t *testing.T) {
 
 // TestWatchHasNoBaggage checks that an evaluation, whose result may serve other readers, cannot depend on baggage unnoticed.
 func TestWatchHasNoBaggage(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		check := w.contexts(func(ctx context.Context) string {
 			call, _ := cajun.CallFrom(ctx)
 			return fmt.Sprintf("%q %q", call.Header("baggage"), baggage.FromContext(ctx))
@@ -153,7 +153,7 @@ func TestConfiguredPropagator(t *testing.T) {
 	otel.SetTextMapPropagator(tenantPropagator{})
 	defer otel.SetTextMapPropagator(propagation.NewCompositeTextMapPropagator())
 	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+		w := startProbes(t, 2)
 		near := w.counterOn(0, 0, "near")
 		check := w.contexts(func(ctx context.Context) string {
 			return fmt.Sprintf("%v %v %q", ctx.Value(tenantPropagator{}), trace.SpanContextFromContext(ctx).IsValid(), baggage.FromContext(ctx))

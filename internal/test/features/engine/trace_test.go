@@ -16,8 +16,8 @@ import (
 	"go.opentelemetry.io/otel/trace"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 )
 
@@ -48,20 +48,19 @@ func (s spans) one(t *testing.T, name string, kind trace.SpanKind) sdk.ReadOnlyS
 	return found[0]
 }
 
-func tracedWorld(t *testing.T, sampler sdk.Sampler, opts ...cajun.Option) (*world, *sdk.TracerProvider, spans) {
+func startTracedProbes(t *testing.T, sampler sdk.Sampler, opts ...cajun.Option) (*probes, *sdk.TracerProvider, spans) {
 	t.Helper()
 	neutral.Except(t, neutral.Tracing) // the test has a tracer of its own
 	recorder := tracetest.NewSpanRecorder()
 	provider := sdk.NewTracerProvider(sdk.WithSpanProcessor(recorder), sdk.WithSampler(sampler))
-	w := newWorld(t, 2, append(opts, cajun.WithTracerProvider(provider))...)
+	w := startProbes(t, 2, append(opts, cajun.WithTracerProvider(provider))...)
 	return w, provider, spans{recorder}
 }
 
 // TestTraceOfCalls checks that the spans of nested calls on two nodes belong to the trace of the first caller.
 func TestTraceOfCalls(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w, provider, got := tracedWorld(t, sdk.ParentBased(sdk.AlwaysSample()))
+	harness.FakeTime(t, func(t *testing.T) {
+		w, provider, got := startTracedProbes(t, sdk.ParentBased(sdk.AlwaysSample()))
 		near := w.echoOn(1, 0, "near")
 		far := w.counterOn(0, 1, "far")
 		var inHandler trace.SpanContext
@@ -98,9 +97,8 @@ func TestTraceOfCalls(t *testing.T) {
 
 // TestTraceOfAtomically checks that the calls of a function belong to one trace.
 func TestTraceOfAtomically(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w, _, got := tracedWorld(t, sdk.ParentBased(sdk.AlwaysSample()))
+	harness.FakeTime(t, func(t *testing.T) {
+		w, _, got := startTracedProbes(t, sdk.ParentBased(sdk.AlwaysSample()))
 		near := w.counterOn(0, 0, "near")
 		far := w.counterOn(0, 1, "far")
 		got.Reset()
@@ -130,9 +128,8 @@ func TestTraceOfAtomically(t *testing.T) {
 
 // TestTraceOfMessages checks that a message continues the trace of its sender, and that a timer has a link to it.
 func TestTraceOfMessages(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w, _, got := tracedWorld(t, sdk.ParentBased(sdk.AlwaysSample()))
+	harness.FakeTime(t, func(t *testing.T) {
+		w, _, got := startTracedProbes(t, sdk.ParentBased(sdk.AlwaysSample()))
 		near := w.counterOn(0, 0, "near")
 		far := w.counterOn(0, 1, "far")
 		w.on("send", func(ctx context.Context, _ *cajun.Self) error {
@@ -145,8 +142,7 @@ func TestTraceOfMessages(t *testing.T) {
 		if _, err := near.Add(testContext(t), &probev1.AddRequest{Amount: 1, Script: "send"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(2 * time.Minute)
-		synctest.Wait()
+		harness.Pass(2 * time.Minute)
 		sent := got.one(t, "send probe.v1.Counter/NoteOnce", trace.SpanKindProducer).SpanContext()
 		run := got.one(t, "process probe.v1.Counter/NoteOnce", trace.SpanKindConsumer)
 		if run.Parent().SpanID() != sent.SpanID() || run.SpanContext().TraceID() != sent.TraceID() {
@@ -167,9 +163,8 @@ func TestTraceOfMessages(t *testing.T) {
 
 // TestUnsampledTrace checks that a node makes no spans for a trace that is not sampled.
 func TestUnsampledTrace(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w, _, got := tracedWorld(t, sdk.ParentBased(sdk.NeverSample()))
+	harness.FakeTime(t, func(t *testing.T) {
+		w, _, got := startTracedProbes(t, sdk.ParentBased(sdk.NeverSample()))
 		far := w.counterOn(0, 1, "far")
 		w.on("headers", func(ctx context.Context, _ *cajun.Self) error {
 			if call, _ := cajun.CallFrom(ctx); call.Header("traceparent") != "" {
@@ -188,10 +183,9 @@ func TestUnsampledTrace(t *testing.T) {
 
 // TestLoggedKeys checks that log lines name the actor, the call and the trace, and that the span has the error.
 func TestLoggedKeys(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		log := new(bytes.Buffer)
-		w, _, got := tracedWorld(t, sdk.AlwaysSample(), cajun.WithLoggedKeys(),
+		w, _, got := startTracedProbes(t, sdk.AlwaysSample(), cajun.WithLoggedKeys(),
 			cajun.WithLogger(slog.New(slog.NewTextHandler(log, nil))))
 		far := w.counterOn(0, 1, "far")
 		key := ""

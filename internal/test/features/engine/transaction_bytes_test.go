@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/commit/transaction"
 	"github.com/cajun-go/cajun/state"
@@ -57,7 +57,7 @@ func (t *tap) trafficOf(f func()) (b traffic) {
 		}
 	})
 	f()
-	during(time.Millisecond)
+	time.Sleep(time.Millisecond)
 	t.watchSent(nil)
 	return b
 }
@@ -127,48 +127,47 @@ func shapes() []shape {
 // run runs a transaction of this shape on node 0, and checks its effect. The first actor is the root, unless the transaction is a
 // function. The second one is on another node.
 func (sh shape) run(s *scene, tap *tap, keys []string) traffic {
-	s.t.Helper()
+	s.Helper()
 	called := keys[1:]
 	if sh.isFunction {
 		called = keys
 	}
 	sums := make([]int64, len(keys))
 	for i, k := range keys { // the actors are in memory afterwards
-		sums[i], _ = s.read(testContext(s.t), s.Node(0), k, nil)
+		sums[i], _ = s.read(testContext(s.TB), s.Node(0), k, nil)
 	}
-	transact := func() error { return s.add(testContext(s.t), s.Node(0), keys[0], sh.adds, sh.body(s, called)) }
+	transact := func() error { return s.add(testContext(s.TB), s.Node(0), keys[0], sh.adds, sh.body(s, called)) }
 	if sh.isFunction {
 		transact = func() error { return s.atomically(0, sh.body(s, called)) }
 	}
 	work := []func() error{transact}
 	if sh.isBusy {
-		work = []func() error{func() error { return s.add(testContext(s.t), s.Node(1), keys[1], 0, nil) }, transact}
+		work = []func() error{func() error { return s.add(testContext(s.TB), s.Node(1), keys[1], 0, nil) }, transact}
 	}
 	b := tap.trafficOf(func() {
 		if errs, _ := together(work...); errors.Join(errs...) != nil {
-			s.t.Fatalf("%s with %d actors: %v", sh.name, len(keys), errs)
+			s.Fatalf("%s with %d actors: %v", sh.name, len(keys), errs)
 		}
 	})
 	for i, k := range keys {
 		s.wantSum(k, sums[i]+sh.adds)
 	}
 	if sh.isBusy && b.stores == 0 {
-		s.t.Errorf("the node of the busy actor has not stored the transaction of %d actors", len(keys))
+		s.Errorf("the node of the busy actor has not stored the transaction of %d actors", len(keys))
 	}
 	return b
 }
 
 // TestBytesOfTransaction checks that the bytes between three nodes grow in line with the actors of a transaction.
 func TestBytesOfTransaction(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
 		store := roomyStore(10 * time.Millisecond)
-		s := &scene{world: newWorld(t, 3, cajun.WithState(store), cajun.WithTransport(tap))}
+		s := &scene{probes: startProbes(t, 3, cajun.WithState(store), cajun.WithTransport(tap))}
 		for i := range 250 { // all shards get their owners
 			s.wantSum(fmt.Sprint("actor ", i), 0)
 		}
-		during(balanceTime)
+		time.Sleep(balanceTime)
 		keys := []string{s.at(0, "root"), s.at(1, "first")}
 		for i := 0; len(keys) < 250; i++ { // each actor is on another node than the one before
 			if k := fmt.Sprint("actor ", i); s.Owner(counterFrom(s.Node(0), k)) == (len(keys)+len(keys)/5)%3 {
@@ -201,10 +200,9 @@ func joinedCall(f link.Frame) *transaction.CallData {
 // TestCallAfterLostCall loses the call that would have told a node about the change of x. The next call of x builds on that call. It
 // must still find the change, and the transaction must not run again.
 func TestCallAfterLostCall(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		s := &scene{world: newWorld(t, 2, cajun.WithTransport(tap))}
+		s := &scene{probes: startProbes(t, 2, cajun.WithTransport(tap))}
 		root := s.at(0, "root")
 		x := s.at(1, "x")
 		lost := s.at(1, "lost")
@@ -227,7 +225,7 @@ func TestCallAfterLostCall(t *testing.T) {
 func BenchmarkLargeTransaction(b *testing.B) {
 	for _, n := range []int{10, 50, 250} {
 		b.Run(fmt.Sprint("actors=", n), func(b *testing.B) {
-			s := &scene{world: newWorld(b, 1, cajun.WithState(roomyStore(0)))}
+			s := &scene{probes: startProbes(b, 1, cajun.WithState(roomyStore(0)))}
 			var keys []string
 			for i := range n - 1 {
 				keys = append(keys, fmt.Sprint("actor ", i))

@@ -2,7 +2,6 @@ package engine_test
 
 import (
 	"context"
-	"log/slog"
 	"runtime"
 	"testing"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -39,7 +39,7 @@ func TestCostOfTransfer(t *testing.T) {
 		})
 		spawn := func(self *cajun.Self, s *probev1.CounterState) (*account, error) { return &account{self, s}, nil }
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(memmeta.New()), cajun.WithState(memstate.New()),
-			cajun.WithLogger(slog.New(slog.DiscardHandler)), cajun.HostWithState(kind, spawn, handler))
+			harness.Quiet(), cajun.HostWithState(kind, spawn, handler))
 		if err != nil {
 			t.Fatal(err)
 		}

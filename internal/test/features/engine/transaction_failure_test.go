@@ -12,9 +12,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 )
 
@@ -22,7 +22,7 @@ import (
 var badEnds = map[string]func(){"panic": func() { panic("rehearsed") }, "goexit": runtime.Goexit}
 
 // hasSoon checks that an actor replies within a second, and checks its sum.
-func (w *world) hasSoon(t *testing.T, pid probev1cajun.CounterPid, sum int64) {
+func (w *probes) hasSoon(t *testing.T, pid probev1cajun.CounterPid, sum int64) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
@@ -36,7 +36,7 @@ func (w *world) hasSoon(t *testing.T, pid probev1cajun.CounterPid, sum int64) {
 func TestPanicUndoesCallsOfHandler(t *testing.T) {
 	for name, end := range badEnds {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				a := w.counterOn(0, owner, "a")
 				b := w.counterOn(0, 0, "b")
 				w.on("ends badly", func(ctx context.Context, self *cajun.Self) error {
@@ -66,7 +66,7 @@ func TestPanicUndoesCallsOfHandler(t *testing.T) {
 func TestPanicOfCalledActorUndoesOneCall(t *testing.T) {
 	for name, end := range badEnds {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				a := w.counterOn(0, owner, "a")
 				b := w.counterOn(0, 1, "b")
@@ -101,7 +101,7 @@ func TestPanicOfCalledActorUndoesOneCall(t *testing.T) {
 // TestAtMostOnceCallOfLockedActor checks a transaction that calls an actor which it has already locked. A call at
 // AT_MOST_ONCE does not join the transaction, but must not wait for its end.
 func TestAtMostOnceCallOfLockedActor(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 0, "b")
 		c := w.counterOn(0, 1, "c")
@@ -138,7 +138,7 @@ func TestAtMostOnceCallOfLockedActor(t *testing.T) {
 func TestCallerDiesDuringTransaction(t *testing.T) {
 	for _, level := range []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
 		t.Run(level.String(), func(t *testing.T) {
-			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				a := w.counterOn(0, 1, "a")
 				b := w.counterOn(0, 2*owner, "b")
@@ -158,7 +158,7 @@ func TestCallerDiesDuringTransaction(t *testing.T) {
 				if got := receive(t, "the call ends", call); (got.err == nil) != (want == 1) {
 					t.Errorf("the call returned the wrong result: %v", got.err)
 				}
-				during(10 * time.Second)
+				time.Sleep(10 * time.Second)
 				for _, pid := range []probev1cajun.CounterPid{a, b, c} {
 					w.hasSoon(t, pid, want)
 				}
@@ -170,10 +170,9 @@ func TestCallerDiesDuringTransaction(t *testing.T) {
 // TestStorerDies kills the storer of a transaction of Atomically. The next owner has not stored it,
 // so the function runs again.
 func TestStorerDies(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		w := newWorld(t, 3, cajun.WithTransport(tap))
+		w := startProbes(t, 3, cajun.WithTransport(tap))
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 2, "b")
@@ -209,12 +208,12 @@ func TestStorerDies(t *testing.T) {
 // TestDeadRootBlocksNoActor checks that an actor answers soon after a node has died that ran many transactions with
 // this actor.
 func TestDeadRootBlocksNoActor(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		hot := w.counterOn(0, owner, "hot")
 		w.on("order", func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, key(hot)).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
-			during(10 * time.Millisecond)
+			time.Sleep(10 * time.Millisecond)
 			return err
 		})
 		orders := make([]probev1cajun.CounterPid, 3)
@@ -223,7 +222,7 @@ func TestDeadRootBlocksNoActor(t *testing.T) {
 		}
 		var placed sync.WaitGroup
 		for _, order := range orders {
-			during(time.Millisecond) // an older transaction in the queue would end the wait for a lock earlier
+			time.Sleep(time.Millisecond) // an older transaction in the queue would end the wait for a lock earlier
 			placed.Go(func() {
 				if _, err := order.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "order"}); err != nil {
 					t.Error(err)
@@ -246,12 +245,12 @@ func TestDeadRootBlocksNoActor(t *testing.T) {
 // TestParticipantLeaves moves a called actor, or kills its node, during a transaction. The transaction runs again,
 // and takes effect once.
 func TestParticipantLeaves(t *testing.T) {
-	for name, leave := range map[string]func(*world){
-		"dies":   func(w *world) { w.Kill(2) },
-		"drains": func(w *world) { _ = w.Node(2).Drain(testContext(w.t)) },
+	for name, leave := range map[string]func(*probes){
+		"dies":   func(w *probes) { w.Kill(2) },
+		"drains": func(w *probes) { _ = w.Node(2).Drain(testContext(w.TB)) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 				ctx := testContext(t)
 				a := w.counterOn(0, owner, "a")
 				b := w.counterOn(0, 2, "b")
@@ -264,7 +263,7 @@ func TestParticipantLeaves(t *testing.T) {
 						}
 					}
 					called <- struct{}{}
-					during(3 * time.Second)
+					time.Sleep(3 * time.Second)
 					_, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 10})
 					return err
 				})
@@ -287,7 +286,7 @@ func TestParticipantLeaves(t *testing.T) {
 // TestIdempotencyKeyWithinTransaction makes two calls with the same idempotency key in one transaction. The second
 // call gets the reply to the first one. If the transaction is undone, the key is free again.
 func TestIdempotencyKeyWithinTransaction(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, owner, "b")
@@ -321,7 +320,7 @@ func TestIdempotencyKeyWithinTransaction(t *testing.T) {
 // TestNondeterministicHandler checks a handler that makes other calls when it runs again after a crash. Only the
 // calls of the last run take effect.
 func TestNondeterministicHandler(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 2*owner, "b")
@@ -356,7 +355,7 @@ func TestNondeterministicHandler(t *testing.T) {
 // TestHandlerContinuesAfterTimeout checks a handler that calls another actor after a call has timed out. Only the
 // other call takes effect, although the first one succeeds later.
 func TestHandlerContinuesAfterTimeout(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 2, "b")
@@ -375,7 +374,7 @@ func TestHandlerContinuesAfterTimeout(t *testing.T) {
 			t.Error(err)
 		}
 		gate.release()
-		during(10 * time.Millisecond)
+		time.Sleep(10 * time.Millisecond)
 		w.hasSoon(t, a, 1)
 		w.hasSoon(t, b, 0)
 		w.hasSoon(t, c, 1)
@@ -385,10 +384,9 @@ func TestHandlerContinuesAfterTimeout(t *testing.T) {
 // TestLateCallOfTransaction delivers a call after the end of its transaction. The call has no effect, and its actor
 // replies to others again after about a second.
 func TestLateCallOfTransaction(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		w := newWorld(t, 3, cajun.WithTransport(tap))
+		w := startProbes(t, 3, cajun.WithTransport(tap))
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 2, "b")
@@ -426,7 +424,7 @@ func TestLateCallOfTransaction(t *testing.T) {
 		}
 		tap.watch(nil)
 		tap.inject(two, one, link.Frame{Request: late})
-		during(1100 * time.Millisecond) // b asks for the result after a second
+		time.Sleep(1100 * time.Millisecond) // b asks for the result after a second
 		w.hasSoon(t, a, 1)
 		w.hasSoon(t, b, 0)
 	})
@@ -435,7 +433,7 @@ func TestLateCallOfTransaction(t *testing.T) {
 // TestCloseDuringTransaction closes the node of a handler that has called other actors. The caller must not get an
 // error, because the next owner runs the handler again.
 func TestCloseDuringTransaction(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 2*owner, "b")
@@ -470,7 +468,7 @@ func TestCloseDuringTransaction(t *testing.T) {
 
 // TestDeadlineAfterCrash checks that a turn that runs again on another node has the time until the caller's deadline.
 func TestDeadlineAfterCrash(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 2*owner, "b")
@@ -492,7 +490,7 @@ func TestDeadlineAfterCrash(t *testing.T) {
 		})
 		receive(t, "b was called", called)
 		w.Kill(1)
-		during(3 * time.Minute)
+		time.Sleep(3 * time.Minute)
 		if r := receive(t, "the call returns", call); r.err != nil {
 			t.Error(r.err)
 		}
@@ -504,9 +502,8 @@ func TestDeadlineAfterCrash(t *testing.T) {
 // TestVeryLateDeadline checks a call with a deadline in 200 years whose handler panics. The call must return, and the
 // actor must answer later calls.
 func TestVeryLateDeadline(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 2)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, 1, "b")
 		w.on("chain", func(ctx context.Context, self *cajun.Self) error {
@@ -521,7 +518,7 @@ func TestVeryLateDeadline(t *testing.T) {
 		call := async(func() (*probev1.AddReply, error) {
 			return a.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "chain"})
 		})
-		during(time.Hour)
+		time.Sleep(time.Hour)
 		select {
 		case r := <-call:
 			wantOutcome(t, r.err, guarantee.NotCommitted)

@@ -20,10 +20,10 @@ import (
 )
 
 // wantAnswers checks that an actor still answers calls after 30 minutes.
-func (w *world) wantAnswers(t *testing.T, pid probev1cajun.CounterPid) {
+func (w *probes) wantAnswers(t *testing.T, pid probev1cajun.CounterPid) {
 	t.Helper()
 	w.Advance(30 * time.Minute)
-	during(time.Minute)
+	time.Sleep(time.Minute)
 	if _, err := pid.Add(testContext(t), &probev1.AddRequest{}); err != nil {
 		t.Errorf("%s does not answer: %v; its handler ran %d times", pid, err, w.runsOf(key(pid)))
 	}
@@ -65,7 +65,7 @@ func TestFailedCallUndoesTransaction(t *testing.T) {
 		"an interceptor refuses":      {{Amount: 1, Script: "forbidden"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				a := w.counterOn(0, owner, "a")
 				b := w.counterOn(0, 1, "b")
 				w.on("boom", func(context.Context, *cajun.Self) error { panic("rehearsed") })
@@ -95,7 +95,7 @@ func TestNilReplyOfStatelessActor(t *testing.T) {
 			return reply, err
 		}
 	})
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		e := w.echoOn(0, 1, "e")
 		w.on("chain", func(ctx context.Context, self *cajun.Self) error {
@@ -113,7 +113,7 @@ func TestNilReplyOfStatelessActor(t *testing.T) {
 func TestTransactionWithTooLargeState(t *testing.T) {
 	for _, who := range []string{"callee", "caller"} {
 		t.Run(who, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				a := w.counterOn(0, owner, "a")
 				b := w.counterOn(0, 1, "b")
 				script := "grow"
@@ -149,7 +149,7 @@ func sameShard(of string, n int) (keys []string) {
 // TestLongTransactionDelaysNoOthers checks that other actors of a shard can send and call while a turn of this shard
 // waits. The waiting turn can still call the same receiver afterwards.
 func TestLongTransactionDelaysNoOthers(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 1, "b")
@@ -190,7 +190,7 @@ func TestLongTransactionDelaysNoOthers(t *testing.T) {
 // TestTurnTooLargeForCommit checks a request that does not fit into a commit together with the state. The call is
 // refused, and its handler does not run again.
 func TestTurnTooLargeForCommit(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 1, "b")
 		w.chain("chain", step{b, &probev1.AddRequest{Amount: 1}})
@@ -209,7 +209,7 @@ func TestTurnTooLargeForCommit(t *testing.T) {
 // TestTransactionOfManyActors checks that a transaction is stored or refused at once if it has about as many actors as the store
 // takes. The second round also changes the rows that the first one has written.
 func TestTransactionOfManyActors(t *testing.T) {
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		for n := 57; n <= 62; n++ { // the store takes 60
 			w.on("many", func(ctx context.Context, self *cajun.Self) error {
 				for i := range n {
@@ -231,7 +231,7 @@ func TestTransactionOfManyActors(t *testing.T) {
 
 // TestRefusalOfManyActors checks that the refusal has the limit of the manual, and advice that also fits a read.
 func TestRefusalOfManyActors(t *testing.T) {
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		var refusal error
 		read := 0
 		w.on("many", func(ctx context.Context, self *cajun.Self) error {
@@ -252,7 +252,7 @@ func TestRefusalOfManyActors(t *testing.T) {
 
 // TestTransactionOfManyRows checks that a transaction is refused at once if only the messages of its root make it too large.
 func TestTransactionOfManyRows(t *testing.T) {
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		refused := 0
 		for n := 50; n < 60; n++ { // rows of called actors, and the store takes 120 with those of the root
 			w.on("many", func(ctx context.Context, self *cajun.Self) error {

@@ -16,7 +16,7 @@ import (
 // TestParticipantWaitsForItsMessage checks an actor that a transaction has changed. Its next call waits for its
 // earlier message to the same receiver. The error of the transaction then undoes the changes.
 func TestParticipantWaitsForItsMessage(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, owner, "b")
@@ -32,7 +32,7 @@ func TestParticipantWaitsForItsMessage(t *testing.T) {
 					return err
 				}
 			}
-			during(time.Second)
+			time.Sleep(time.Second)
 			return errRehearsed
 		})
 		if _, err := b.AddOnce(ctx, &probev1.AddRequest{Script: "send"}); err != nil {
@@ -49,7 +49,7 @@ func TestParticipantWaitsForItsMessage(t *testing.T) {
 // for more messages only after the sender has removed the handled ones. This must work although the sender takes part
 // in a transaction.
 func TestParticipantWaitsForManyMessages(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 2, "a")
 		b := w.counterOn(0, owner, "b")
@@ -91,7 +91,7 @@ func TestParticipantWaitsForManyMessages(t *testing.T) {
 // TestMessageGrowsOlder checks that a message whose handler is undone because of other transactions is handled in
 // the end, although new transactions come all the time.
 func TestMessageGrowsOlder(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 1, "b")
 		c := w.counterOn(0, 2, "c")
@@ -102,7 +102,7 @@ func TestMessageGrowsOlder(t *testing.T) {
 				if _, err := counterFrom(self, key(to)).AddOnce(ctx, &probev1.AddRequest{Amount: 1000}); err != nil {
 					return err
 				}
-				during(30 * time.Millisecond)
+				time.Sleep(30 * time.Millisecond)
 			}
 			return nil
 		})
@@ -120,7 +120,7 @@ func TestMessageGrowsOlder(t *testing.T) {
 							if _, err := counterFrom(w.Node(i%3), key(to)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 								return err
 							}
-							during(3 * time.Millisecond)
+							time.Sleep(3 * time.Millisecond)
 						}
 						return nil
 					})

@@ -17,13 +17,13 @@ import (
 
 // TestOppositeCalls checks that two actors that call each other at the same time do not block each other forever.
 func TestOppositeCalls(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, owner, "b")
 		for name, pid := range map[string]string{"toA": key(a), "toB": key(b)} {
 			w.on(name, func(ctx context.Context, self *cajun.Self) error {
-				during(time.Second)
+				time.Sleep(time.Second)
 				_, err := counterFrom(self, pid).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
 				return err
 			})
@@ -46,7 +46,7 @@ func TestOppositeCalls(t *testing.T) {
 
 // TestRepeatedOppositeCalls checks the same for handlers that call each other several times.
 func TestRepeatedOppositeCalls(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, owner, "b")
 		for i, pid := range []string{key(a), key(b)} {
@@ -79,13 +79,13 @@ func TestRepeatedOppositeCalls(t *testing.T) {
 // TestDeadlockWithTwoMessages checks a deadlock with messages. A handler of a waits for its earlier message to b. The
 // handler of this message waits for an earlier message from b to a, which waits for the first handler.
 func TestDeadlockWithTwoMessages(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 1+owner, "b")
 		c := w.counterOn(0, 0, "c")
 		ctx := testContext(t)
 		w.on("to a", func(ctx context.Context, self *cajun.Self) error {
-			during(50 * time.Millisecond)
+			time.Sleep(50 * time.Millisecond)
 			return counterFrom(self, key(a)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})
 		w.on("to b", func(ctx context.Context, self *cajun.Self) error {
@@ -104,15 +104,15 @@ func TestDeadlockWithTwoMessages(t *testing.T) {
 			}
 			return err
 		})
-		w.on("pause", func(context.Context, *cajun.Self) error { during(200 * time.Millisecond); return nil })
+		w.on("pause", func(context.Context, *cajun.Self) error { time.Sleep(200 * time.Millisecond); return nil })
 		busy := async(func() (*probev1.AddReply, error) { return b.AddOnce(ctx, &probev1.AddRequest{Script: "to a"}) })
-		during(10 * time.Millisecond)
+		time.Sleep(10 * time.Millisecond)
 		if _, err := a.AddOnce(ctx, &probev1.AddRequest{Script: "to b"}); err != nil {
 			t.Fatal(err)
 		}
 		_, _ = a.AddOnce(ctx, &probev1.AddRequest{Script: "chain"})
 		receive(t, "the call of b returns", busy)
-		during(2 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		w.sumOf(t, a, 11)
 		w.sumOf(t, b, want)
 		w.sumOf(t, c, 1)
@@ -122,13 +122,13 @@ func TestDeadlockWithTwoMessages(t *testing.T) {
 // TestOppositeMessagesWithCalls checks two actors that have sent a message to each other. The handler of each message
 // calls the other actor.
 func TestOppositeMessagesWithCalls(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		pids := []probev1cajun.CounterPid{w.counterOn(0, 1, "a"), w.counterOn(0, 1+owner, "b")}
 		var sent sync.WaitGroup
 		for i, other := range []int{1, 0} {
 			w.on(fmt.Sprint("send", i), func(ctx context.Context, self *cajun.Self) error {
-				during(50 * time.Millisecond) // until both handlers run
+				time.Sleep(50 * time.Millisecond) // until both handlers run
 				return counterFrom(self, key(pids[other])).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: fmt.Sprint("back", other)})
 			})
 			w.chain(fmt.Sprint("back", i), step{pids[other], &probev1.AddRequest{Amount: 10}})
@@ -139,7 +139,7 @@ func TestOppositeMessagesWithCalls(t *testing.T) {
 			})
 		}
 		sent.Wait()
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		for _, pid := range pids {
 			w.sumOf(t, pid, 11)
 		}
@@ -149,7 +149,7 @@ func TestOppositeMessagesWithCalls(t *testing.T) {
 // TestWaitingIsNoFailedAttempt checks a message whose handler has to wait for an earlier message of its actor. The
 // waiting time must not count as failed attempts, so the message does not become a dead letter.
 func TestWaitingIsNoFailedAttempt(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, owner, "b")
@@ -176,7 +176,7 @@ func TestWaitingIsNoFailedAttempt(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		during(2 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		if l := w.deadLetters(t); len(l) > 0 {
 			t.Errorf("the message became a dead letter: %+v", l)
 		}

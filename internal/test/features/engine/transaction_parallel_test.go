@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -17,10 +16,10 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/state"
@@ -64,29 +63,29 @@ func (s *scene) anywhere(n int) (keys []string) {
 		s.wantSum(keys[i], 0)
 		s.forget(keys[i])
 	}
-	during(balanceTime)
+	time.Sleep(balanceTime)
 	return keys
 }
 
 // teach lets node 0 learn that the handlers of s.add call no actors.
 func (s *scene) teach() {
 	s.allSucceed(time.Second, func() error { return s.atomically(0, s.adding("teacher", 1)) })
-	during(balanceTime)
+	time.Sleep(balanceTime)
 }
 
 // wantRounds checks that a transaction succeeds, and takes as long as this many handlers after each other.
 func (s *scene) wantRounds(rounds int, transact func(body) error, b body) {
-	s.t.Helper()
+	s.Helper()
 	began := time.Now()
 	if err := transact(b); err != nil || int(time.Since(began)/work) != rounds {
-		s.t.Errorf("the transaction has returned %v after %v, want a success after %d times %v", err, time.Since(began), rounds, work)
+		s.Errorf("the transaction has returned %v after %v, want a success after %d times %v", err, time.Since(began), rounds, work)
 	}
 }
 
 func (s *scene) wantRuns(key string, want int) {
-	s.t.Helper()
+	s.Helper()
 	if runs := s.runsOf(key); runs != want {
-		s.t.Errorf("the handler of %s has run %d times, want %d", key, runs, want)
+		s.Errorf("the handler of %s has run %d times, want %d", key, runs, want)
 	}
 }
 
@@ -250,10 +249,9 @@ func TestFirstCallLeavesTransaction(t *testing.T) {
 
 // TestResentCallIsParallel loses the first call. Its next attempt comes after the call of x, so its handler must not reach x.
 func TestResentCallIsParallel(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		tap := newTap()
-		s := &scene{world: newWorld(t, 2, cajun.WithTransport(tap))}
+		s := &scene{probes: startProbes(t, 2, cajun.WithTransport(tap))}
 		root := s.at(0, "root")
 		a := s.at(1, "a")
 		x := s.at(0, "x")
@@ -295,7 +293,7 @@ func TestFailuresOfParallelCalls(t *testing.T) {
 		for i, want := range []int64{1, 0, 0, 0, 1} {
 			s.wantSum(keys[i], want)
 		}
-	}, cajun.WithLogger(slog.New(slog.DiscardHandler)))
+	}, harness.Quiet())
 }
 
 // TestErrgroupEndsCalls checks that the first error ends the running and the waiting calls of an errgroup at once.
@@ -303,7 +301,7 @@ func TestErrgroupEndsCalls(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
 		keys := s.anywhere(4)
 		waits := func(ctx context.Context, _ cajun.Caller) error { <-ctx.Done(); return ctx.Err() }
-		fails := func(context.Context, cajun.Caller) error { during(work); return errRehearsed }
+		fails := func(context.Context, cajun.Caller) error { time.Sleep(work); return errRehearsed }
 		s.teach()
 		began := time.Now()
 		err := transact(func(ctx context.Context, from cajun.Caller) error {
@@ -337,7 +335,7 @@ func TestHandlerLeavesParallelCalls(t *testing.T) {
 					}
 				})
 			}
-			during(time.Millisecond)
+			time.Sleep(time.Millisecond)
 			return s.add(ctx, from, keys[0], 1, nil)
 		})
 		stray.Wait()
@@ -358,7 +356,7 @@ func TestStorerBesideLocalCall(t *testing.T) {
 		calls := []body{s.calling(x, takes(time.Millisecond)), s.calling(local, takes(time.Millisecond))}
 		for range 2 {
 			s.allSucceed(time.Second, s.addAfter(0, x, 10), s.addAfter(0, local, 10), s.addAfter(time.Millisecond, local, 100), func() error {
-				during(2 * time.Millisecond)
+				time.Sleep(2 * time.Millisecond)
 				return s.add(testContext(t), s.Node(0), root, 0, beside(calls...))
 			})
 			slices.Reverse(calls)
@@ -379,7 +377,7 @@ func TestPreviewMakesCallsInTurn(t *testing.T) {
 }
 
 func (s *scene) preview(b body) error {
-	_, err := cajun.Preview(testContext(s.t), s.Node(0), "preview", func(ctx context.Context) error { return b(ctx, s.Node(0)) })
+	_, err := cajun.Preview(testContext(s.TB), s.Node(0), "preview", func(ctx context.Context) error { return b(ctx, s.Node(0)) })
 	return err
 }
 
@@ -430,7 +428,7 @@ func TestTenCalls(t *testing.T) {
 						return g.Wait()
 					})
 				})
-				during(10 * time.Millisecond) // until the actors are free
+				time.Sleep(10 * time.Millisecond) // until the actors are free
 			}
 			return took / rounds
 		}
@@ -488,7 +486,7 @@ func TestEffectsOfParallelCalls(t *testing.T) {
 		s.wantRounds(2, func(b body) error { return s.atomically(0, b) }, beside(
 			s.calling(keys[0], each(effects("first"), nests)), s.calling(keys[1], each(effects("stopped"), nests)),
 			s.calling(keys[2], each(effects("slow"), takes(2*work))), s.calling(keys[3], each(effects("quick"), takes(work)))))
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		s.wantSum(keys[5], 44)
 		var got []string
 		for len(store.stored) > 0 {
@@ -505,7 +503,7 @@ type guest struct{ state *staffv1.Person }
 
 func (g guest) Set(_ context.Context, p *staffv1.Person) (*emptypb.Empty, error) {
 	g.state.Desk = p.GetDesk()
-	during(work)
+	time.Sleep(work)
 	return new(emptypb.Empty), nil
 }
 
@@ -524,7 +522,7 @@ func TestUniqueValuesOfParallelCalls(t *testing.T) {
 		}
 		transact := func(b body) error { return s.atomically(0, b) }
 		s.allSucceed(time.Second, func() error { return transact(seats(1, 2, 3)) })
-		during(balanceTime)
+		time.Sleep(balanceTime)
 		s.wantRounds(1, transact, seats(2, 3, 1))
 		if err := transact(seats(4, 4)); connect.CodeOf(err) != connect.CodeAlreadyExists {
 			t.Errorf("two calls have taken one value, and the transaction has returned %v", err)

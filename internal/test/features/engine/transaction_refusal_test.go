@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"log/slog"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -16,12 +15,10 @@ import (
 	"connectrpc.com/connect/v2"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/actor"
@@ -60,7 +57,7 @@ func (s *refusingStore) chance(n int) bool {
 }
 
 func (s *refusingStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
-	during(3 * time.Millisecond)
+	time.Sleep(3 * time.Millisecond)
 	if err := s.store.Limits().Check(commits); err != nil {
 		panic(err)
 	}
@@ -127,15 +124,14 @@ func TestRefusalsAtRandom(t *testing.T) {
 	t.Parallel()
 	for seed := range seed.Range(t, thorough.Rounds(4, 24)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) {
+			harness.FakeTime(t, func(t *testing.T) {
 				store := &refusingStore{hasFaults: seed%2 == 1, random: rand.New(rand.NewPCG(seed, 99)), stored: map[string]int{}}
-				c := neutral.Start(t, 1+int(seed/2%2)*2, cajun.WithState(store.wrap(memstate.New())), cajun.WithLogger(slog.New(slog.DiscardHandler)),
+				c := harness.Start(t, 1+int(seed/2%2)*2, cajun.WithState(store.wrap(memstate.New())), harness.Quiet(),
 					probev1cajun.HostShelf(func(self *cajun.Self, s *probev1.ShelfState) (booking, error) {
 						return booking{&archive{self, s, probev1cajun.NewShelfCollections(self)}}, nil
 					}, noBookingWork{}))
 				turns, statements := bookAtRandom(t, c, seed, store.hasFaults)
-				during(time.Minute) // for the messages
+				time.Sleep(time.Minute) // for the messages
 				for key, n := range turns {
 					got, err := probev1cajun.NewShelfPid(c.Client(), key).Read(t.Context(), new(probev1.ShelfRequest))
 					if want := fmt.Sprintf("note=%s lines=%d last=%d recent=0", strings.Repeat("n", n), n, n); err != nil || got.GetText() != want {
@@ -157,7 +153,7 @@ type noBookingWork struct{}
 func (noBookingWork) Work(*cajun.Process[booking], *probev1.ShelfRequest) error { return nil }
 
 // bookAtRandom returns how many turns each actor has stored, and the statements, if the answers are true.
-func bookAtRandom(t *testing.T, c *cajuntest.Cluster, seed uint64, hasFaults bool) (turns, statements map[string]int) {
+func bookAtRandom(t *testing.T, c *harness.World, seed uint64, hasFaults bool) (turns, statements map[string]int) {
 	turns = map[string]int{}
 	statements = map[string]int{}
 	var mu sync.Mutex
@@ -214,7 +210,7 @@ func TestRefusalOfTurnThatFollows(t *testing.T) {
 			return func() error { return s.add(testContext(t), s.Node(0), root, 1, b) }
 		}
 		s.allSucceed(time.Second, turn(s.adding(far, 1)))
-		during(time.Second)
+		time.Sleep(time.Second)
 		errs, _ := together(turn(nil), turn(s.adding(far, 10)), turn(func(ctx context.Context, from cajun.Caller) error {
 			return errors.Join(s.add(ctx, from, far, 100, nil), actor.Execute(ctx, state.Statement{SQL: "bad"}))
 		}))

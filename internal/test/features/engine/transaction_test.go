@@ -17,7 +17,7 @@ import (
 
 // TestHandlerAndCallsAreStoredTogether checks that an error of a handler undoes all its calls, at any depth.
 func TestHandlerAndCallsAreStoredTogether(t *testing.T) {
-	fakeTime(t, 3, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 3, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 1, "a")
 		b := w.counterOn(0, 1+owner, "b")
@@ -66,7 +66,7 @@ func TestHandlerAndCallsAreStoredTogether(t *testing.T) {
 func TestOppositeTransfers(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	const transfers = 1000
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	a := w.counterOn(0, 0, "a")
 	b := w.counterOn(0, 1, "b")
 	w.chain("to a", step{a, &probev1.AddRequest{Amount: 1}})
@@ -107,7 +107,7 @@ func TestOppositeTransfers(t *testing.T) {
 // TestAtomically checks that a function's calls are stored together, and that readers see all of
 // them or none.
 func TestAtomically(t *testing.T) {
-	w := newWorld(t, 3)
+	w := startProbes(t, 3)
 	ctx := testContext(t)
 	a := w.counterOn(0, 0, "a")
 	b := w.counterOn(0, 1, "b")
@@ -163,7 +163,7 @@ func TestAtomically(t *testing.T) {
 // TestAtomicallyRepeats checks that calls with idempotency keys take effect once, although the function runs again
 // after it was stored.
 func TestAtomicallyRepeats(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		ctx := testContext(t)
 		a := w.counterOn(0, 0, "a")
 		b := w.counterOn(0, owner, "b")
@@ -187,7 +187,7 @@ func TestAtomicallyRepeats(t *testing.T) {
 
 // TestCloseWithLockedActor checks that Close does not wait for the end of a transaction.
 func TestCloseWithLockedActor(t *testing.T) {
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		a := w.counterOn(0, 0, "a")
 		_ = cajun.Atomically(testContext(t), w.Node(1), func(ctx context.Context) error {
 			if _, err := a.AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {

@@ -15,9 +15,9 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // specOf returns the spec of a method as generated Connect clients have it.
@@ -38,7 +38,7 @@ func viaTransport(ctx context.Context, t *testing.T, from cajun.Caller, key, ser
 
 // TestTransportCallsActors checks that generated Connect clients can call actors through NewTransport.
 func TestTransportCallsActors(t *testing.T) {
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		client := connect.NewClient(cajun.NewTransport(from, "a"))
 		for _, text := range []string{"one", "two"} {
@@ -60,7 +60,7 @@ func TestTransportCallsActors(t *testing.T) {
 // TestTransportPassesHeaders checks that headers of Connect clients reach the handler, and that the idempotency key
 // header works.
 func TestTransportPassesHeaders(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	ctx, info := connect.NewClientContext(cajun.WithHeader(testContext(t), "own", "context"))
 	info.RequestHeader().Set("X-One", "1")
 	info.RequestHeader().Add("X-Two", "a")
@@ -88,9 +88,8 @@ func TestTransportPassesHeaders(t *testing.T) {
 
 // TestTransportErrorsMatchThoseOfPids checks code and outcome of errors.
 func TestTransportErrorsMatchThoseOfPids(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
 		w.on("refuse", func(context.Context, *cajun.Self) error {
 			return connect.NewError(connect.CodeNotFound, "no such thing")
 		})
@@ -119,7 +118,7 @@ func TestTransportErrorsMatchThoseOfPids(t *testing.T) {
 // TestTransportUsesContextOfCaller checks that a cancellation reaches the handler, and that calls of handlers are
 // recognized as nested calls.
 func TestTransportUsesContextOfCaller(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	ended := make(chan error, 1)
 	entered := make(chan struct{})
 	w.on("wait", func(ctx context.Context, _ *cajun.Self) error {
@@ -149,7 +148,7 @@ func TestTransportUsesContextOfCaller(t *testing.T) {
 
 // TestTransportRefusesUnknownMethods checks that methods without a schema, and streams of unary methods, are refused.
 func TestTransportRefusesUnknownMethods(t *testing.T) {
-	w := newWorld(t, 1)
+	w := startProbes(t, 1)
 	tr := cajun.NewTransport(w.Node(0), "a")
 	for what, c := range map[string]struct {
 		spec connect.Spec
@@ -166,7 +165,7 @@ func TestTransportRefusesUnknownMethods(t *testing.T) {
 
 // TestTransportStreams checks streams through a Connect client, and how they end.
 func TestTransportStreams(t *testing.T) {
-	w := newWorld(t, 2)
+	w := startProbes(t, 2)
 	w.doors(t, func(t *testing.T, from *cajun.Node) {
 		ctx := testContext(t)
 		client := connect.NewClient(cajun.NewTransport(from, t.Name()))

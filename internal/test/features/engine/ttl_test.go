@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link/memlink"
@@ -35,12 +35,11 @@ var (
 // after its ttl, and never earlier.
 func TestTTL(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		ctx := t.Context()
 		s := newStage()
 		store := memstate.New()
-		c := neutral.Start(t, 3, cajun.WithState(store), cajun.HostWithState(brief,
+		c := harness.Start(t, 3, cajun.WithState(store), cajun.HostWithState(brief,
 			func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 				return &counter{stage: s, self: self, state: st}, nil
 			}, cajun.Handle(briefAdd, (*counter).Add), cajun.Handle(briefGet, (*counter).Get),
@@ -73,7 +72,7 @@ func TestTTL(t *testing.T) {
 			t.Fatal(err)
 		}
 		for n := range 12 {
-			during(ttl / 3)
+			time.Sleep(ttl / 3)
 			if sum("read") != 1 {
 				t.Fatal("an actor was deleted although it was read")
 			}
@@ -83,17 +82,16 @@ func TestTTL(t *testing.T) {
 			case n == 3 && fmt.Sprint(listed()) != "[read timer]":
 				t.Errorf("after %v without a call, these actors are stored: %v", 4*ttl/3, listed())
 			case n%4 == 2:
-				c.Kill(1 + n%2)
-				c.Restart(1 + n%2)
+				c.Crash(1 + n%2)
 			}
 		}
-		during(ttl / 4)
+		time.Sleep(ttl / 4)
 		if got := sum("timer"); got != 2 {
 			t.Errorf("the actor with a timer has the sum %d", got)
 		}
 		last := time.Now()
 		for len(listed()) > 0 {
-			during(time.Minute)
+			time.Sleep(time.Minute)
 			if since := time.Since(last); since > 2*ttl {
 				t.Fatalf("after %v these actors are stored: %v", since, listed())
 			}
@@ -107,10 +105,9 @@ func TestTTL(t *testing.T) {
 // TestCallsAtTTL calls actors at the time at which they are deleted. A reply shows either the whole state or an empty
 // one, and an actor that was called is there for another ttl.
 func TestCallsAtTTL(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		s := newStage()
-		c := neutral.Start(t, 2, cajun.HostWithState(brief,
+		c := harness.Start(t, 2, cajun.HostWithState(brief,
 			func(self *cajun.Self, st *probev1.CounterState) (*counter, error) {
 				return &counter{stage: s, self: self, state: st}, nil
 			}, cajun.Handle(briefAdd, (*counter).Add), cajun.Handle(briefGet, (*counter).Get),
@@ -134,12 +131,12 @@ func TestCallsAtTTL(t *testing.T) {
 					return r.GetSum()
 				}
 				add()
-				during(ttl + time.Duration(n)*ttl/16/12)
+				time.Sleep(ttl + time.Duration(n)*ttl/16/12)
 				sum := add()
 				if sum == 1 {
 					deleted.Add(1)
 				}
-				during(ttl - time.Second)
+				time.Sleep(ttl - time.Second)
 				if next := add(); next != sum+1 {
 					t.Errorf("the sum was %d and then %d: an actor was deleted after %v", sum, next, ttl-time.Second)
 				}
@@ -161,8 +158,7 @@ type releases struct {
 
 // inReleases runs a test in fake time.
 func inReleases(t *testing.T, f func(r *releases)) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		r := &releases{T: t, members: memmeta.New(), records: memstate.New(), network: memlink.NewNetwork()}
 		defer r.members.Close()
 		defer func() { r.node.Close() }()
@@ -217,12 +213,12 @@ func TestNewTTL(t *testing.T) {
 	inReleases(t, func(r *releases) {
 		r.deploy(0)
 		r.fill()
-		during(2 * ttl)
+		time.Sleep(2 * ttl)
 		r.wantStored(10, "without a ttl")
 		r.deploy(ttl)
-		during(ttl / 2)
+		time.Sleep(ttl / 2)
 		r.wantStored(10, "before the end of the ttl")
-		during(ttl)
+		time.Sleep(ttl)
 		r.wantStored(0, "after the ttl")
 	})
 }
@@ -233,13 +229,13 @@ func TestTTLBeginsWithEachAddition(t *testing.T) {
 	inReleases(t, func(r *releases) {
 		r.deploy(ttl)
 		r.fill()
-		during(ttl / 10)
+		time.Sleep(ttl / 10)
 		r.deploy(0)
-		during(2 * ttl)
+		time.Sleep(2 * ttl)
 		r.deploy(ttl)
-		during(ttl / 2)
+		time.Sleep(ttl / 2)
 		r.wantStored(10, "before the end of the second ttl")
-		during(ttl)
+		time.Sleep(ttl)
 		r.wantStored(0, "after the second ttl")
 	})
 }
@@ -249,11 +245,11 @@ func TestNewIndexIsNoUse(t *testing.T) {
 	inReleases(t, func(r *releases) {
 		r.deploy(ttl)
 		r.fill()
-		during(ttl * 8 / 10)
+		time.Sleep(ttl * 8 / 10)
 		r.deploy(ttl, rpc.Index{Name: "1:int"})
-		during(ttl / 10)
+		time.Sleep(ttl / 10)
 		r.wantStored(10, "before the end of the ttl")
-		during(ttl * 4 / 10)
+		time.Sleep(ttl * 4 / 10)
 		r.wantStored(0, "after the ttl")
 	})
 }

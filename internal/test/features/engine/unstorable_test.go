@@ -17,7 +17,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -85,7 +85,7 @@ func TestUnstorableResults(t *testing.T) {
 		for way, call := range ways {
 			for _, calls := range []bool{false, true} { // calls another actor first
 				t.Run(fmt.Sprintf("%s/%s/calls=%v", name, way, calls), func(t *testing.T) {
-					fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+					fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 						a := w.counterOn(0, owner, "a")
 						b := w.counterOn(0, 0, "b")
 						w.on(name, func(ctx context.Context, self *cajun.Self) error {
@@ -113,7 +113,7 @@ func TestUnstorableResults(t *testing.T) {
 						if took := time.Since(began); took > time.Second {
 							t.Errorf("the call took %v, want at most 1s", took)
 						}
-						during(10 * time.Second)
+						time.Sleep(10 * time.Second)
 						if n := w.runsOf(key(a)); n != 1 {
 							t.Errorf("the handler ran %d times, want 1", n)
 						}
@@ -148,7 +148,7 @@ func TestUnstorableResultsOfMessages(t *testing.T) {
 		}
 		for way, send := range sentBy {
 			t.Run(name+" from "+way, func(t *testing.T) {
-				fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+				fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 					sender := w.counterOn(0, 1, "sender")
 					target := w.counterOn(0, owner, "target")
 					w.on(name, func(ctx context.Context, self *cajun.Self) error {
@@ -183,7 +183,7 @@ func TestUnstorableResultsOfMessages(t *testing.T) {
 func TestUnstorableResultsFailNoOtherCalls(t *testing.T) {
 	for name, m := range unstorable {
 		t.Run(name, func(t *testing.T) {
-			fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+			fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 				a := w.counterOn(0, owner, "a")
 				w.on(name, func(ctx context.Context, self *cajun.Self) error {
 					if m.act != nil {
@@ -205,7 +205,7 @@ func TestUnstorableResultsFailNoOtherCalls(t *testing.T) {
 						} else {
 							innocent = append(innocent, async(func() (*probev1.AddReply, error) { return a.Add(testContext(t), &probev1.AddRequest{Amount: 1}) }))
 						}
-						during(time.Millisecond)
+						time.Sleep(time.Millisecond)
 					}
 					gate.release()
 					for _, c := range append(innocent, first) {
@@ -226,7 +226,7 @@ func TestUnstorableResultsFailNoOtherCalls(t *testing.T) {
 // TestStreamEventsThatCannotBeSent checks that an invalid event or error ends a stream once, with valid text, on any
 // node.
 func TestStreamEventsThatCannotBeSent(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		a := w.counterOn(0, owner, "a")
 		for name, c := range map[string]struct {
 			event *probev1.AddReply
@@ -276,7 +276,7 @@ func TestDeepState(t *testing.T) {
 	t.Parallel()
 	kind := &cajun.Kind{Name: "test.v1.Deep"}
 	add := cajun.NewMethod[*wrapperspb.Int64Value, *wrapperspb.Int64Value](kind, "Add", cajun.MethodOptions{Delivery: guarantee.ExactlyOnce})
-	c := neutral.Start(t, 1, cajun.HostWithState(kind, func(_ *cajun.Self, s *structpb.Value) (*deep, error) { return &deep{s}, nil }, cajun.Handle(add, (*deep).add)))
+	c := harness.Start(t, 1, cajun.HostWithState(kind, func(_ *cajun.Self, s *structpb.Value) (*deep, error) { return &deep{s}, nil }, cajun.Handle(add, (*deep).add)))
 	pid := cajun.NewPid(c.Node(0), kind, "a")
 	for _, levels := range []int64{100, 4000} {
 		if _, err := add.Call(testContext(t), pid, wrapperspb.Int64(levels)); err != nil {
@@ -293,7 +293,7 @@ func TestDeepState(t *testing.T) {
 // TestInvalidUTF8 checks text that is not valid UTF-8. Invalid bytes are replaced in text for people, such as header
 // values. Keys and names are refused, because two of them could become equal.
 func TestInvalidUTF8(t *testing.T) {
-	fakeTime(t, 2, func(t *testing.T, w *world, owner int) {
+	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		if name := w.Node(0).Name(); name != "n\uFFFDde" {
 			t.Errorf("the node has the name %q", name)
 		}

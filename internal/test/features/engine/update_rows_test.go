@@ -3,19 +3,16 @@ package engine_test
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"testing"
 	"time"
 
 	"google.golang.org/protobuf/types/known/timestamppb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -74,7 +71,7 @@ func writeArchive(ctx context.Context, from cajun.Caller, key, what string, n in
 	return err
 }
 
-func wantArchive(t *testing.T, c *cajuntest.Cluster, key, want string) {
+func wantArchive(t *testing.T, c *harness.World, key, want string) {
 	t.Helper()
 	if got, err := probev1cajun.NewShelfPid(c.Client(), key).Read(t.Context(), new(probev1.ShelfRequest)); err != nil || got.GetText() != want {
 		t.Errorf("%s has %q, %v; want %q", key, got.GetText(), err, want)
@@ -83,12 +80,11 @@ func wantArchive(t *testing.T, c *cajuntest.Cluster, key, want string) {
 
 // TestOlderProgramKeepsRows goes back to a program that does not declare the collections of a kind, and then forward again.
 func TestOlderProgramKeepsRows(t *testing.T) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
 		records := memstate.New()
 		ctx := t.Context()
 		t.Cleanup(func() { records.Close() })
-		c := neutral.Start(t, 0, cajun.WithState(records), cajun.WithLogger(slog.New(slog.DiscardHandler)))
+		c := harness.Start(t, 0, cajun.WithState(records), harness.Quiet())
 		node := c.Add(hostArchives())
 		client := c.Client()
 		must := func(key, what string, n int64) {

@@ -70,7 +70,7 @@ func TestStoreRefusesCommit(t *testing.T) {
 				return nil
 			}
 			store.commit.Store(&refuse)
-			fakeTimeOnce(t, func(t *testing.T, w *world) {
+			fakeTimeOnce(t, func(t *testing.T, w *probes) {
 				a := w.counterOn(0, 1, "a")
 				gate := w.hold("wait")
 				first := async(func() (*probev1.AddReply, error) {
@@ -83,9 +83,9 @@ func TestStoreRefusesCommit(t *testing.T) {
 					return err
 				}
 				guilty := async(func() (struct{}, error) { return struct{}{}, once() })
-				during(time.Millisecond)
+				time.Sleep(time.Millisecond)
 				second := async(func() (*probev1.AddReply, error) { return a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1}) })
-				during(time.Millisecond)
+				time.Sleep(time.Millisecond)
 				gate.release()
 				for _, c := range []<-chan answer[*probev1.AddReply]{first, second} {
 					if r := receive(t, "another call", c); r.err != nil {
@@ -122,12 +122,12 @@ func TestStoreRefusesCommitUnderLoad(t *testing.T) {
 		return nil
 	}
 	store.commit.Store(&refuse)
-	fakeTimeOnce(t, func(t *testing.T, w *world) {
+	fakeTimeOnce(t, func(t *testing.T, w *probes) {
 		a := w.counterOn(0, 1, "a")
 		var innocent []<-chan answer[*probev1.AddReply]
 		w.on("poison", func(context.Context, *cajun.Self) error {
 			innocent = append(innocent, async(func() (*probev1.AddReply, error) { return a.AddSure(t.Context(), &probev1.AddRequest{Amount: 1}) }))
-			during(time.Millisecond) // until the call is in the mailbox
+			time.Sleep(time.Millisecond) // until the call is in the mailbox
 			return nil
 		})
 		_, err := a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 100, Script: "poison", Labels: map[string]int64{"poison": 1}})
@@ -145,9 +145,9 @@ func TestStoreRefusesCommitUnderLoad(t *testing.T) {
 }
 
 // fakeTimeOnce runs a test once with two nodes and fake time.
-func fakeTimeOnce(t *testing.T, f func(t *testing.T, w *world), opts ...cajun.Option) {
+func fakeTimeOnce(t *testing.T, f func(t *testing.T, w *probes), opts ...cajun.Option) {
 	t.Helper()
-	bubble.Test(t, func(t *testing.T) { f(t, newWorld(t, 2, opts...)) })
+	bubble.Test(t, func(t *testing.T) { f(t, startProbes(t, 2, opts...)) })
 }
 
 // TestRetriesHavePauses checks that failures cause only a few attempts each minute. It combines each way to fail with
@@ -187,7 +187,7 @@ func TestRetriesHavePauses(t *testing.T) {
 				t.Run(handler+"/"+request+" "+trouble, func(t *testing.T) {
 					t.Parallel()
 					store := new(refusing)
-					fakeTimeOnce(t, func(t *testing.T, w *world) {
+					fakeTimeOnce(t, func(t *testing.T, w *probes) {
 						names := []string{"call", "nested", "message", "sent", "timer"}
 						keys := make(map[string]string)
 						for _, name := range names {
@@ -224,7 +224,7 @@ func TestRetriesHavePauses(t *testing.T) {
 						if request == "commit" {
 							store.commit.Store(&refuse)
 						} else {
-							during(10 * time.Second) // the actors leave memory
+							time.Sleep(10 * time.Second) // the actors leave memory
 							store.load.Store(&refuse)
 						}
 						if _, err := other.Add(ctx, &probev1.AddRequest{Script: "send"}); err != nil {
@@ -236,11 +236,11 @@ func TestRetriesHavePauses(t *testing.T) {
 						for _, name := range []string{"message", "sent", "timer"} { // this call comes after the message
 							async(func() (*probev1.AddReply, error) { return pids[name].AddSure(ctx, &probev1.AddRequest{Amount: 1}) })
 						}
-						during(time.Minute) // the first attempts have short pauses
+						time.Sleep(time.Minute) // the first attempts have short pauses
 						for minute := range 3 {
 							runs := len(w.calls())
 							requests := store.requests.Load()
-							during(time.Minute)
+							time.Sleep(time.Minute)
 							runs, requests = len(w.calls())-runs, store.requests.Load()-requests
 							if runs > mostRuns || requests > mostRequests {
 								t.Errorf("minute %d: %d runs of handlers and %d requests to the store, want at most %d and %d",

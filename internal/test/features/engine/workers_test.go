@@ -9,22 +9,21 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // crowd holds 21 actors on one node, and a client that calls them. Their turns are fast, so they share one worker.
 type crowd struct {
-	*world
+	*probes
 	from *cajun.Node
 }
 
 // shared runs a test with fake time and a crowd.
 func shared(t *testing.T, f func(t *testing.T, c *crowd), opts ...cajun.Option) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := newWorld(t, 1, opts...)
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1, opts...)
 		c := &crowd{w, w.Client()}
 		for i := range 21 {
 			prove(t, c.actor(i))
@@ -40,7 +39,7 @@ func (c *crowd) actor(i int) probev1cajun.EchoPid {
 
 // tell calls an actor and returns the time that the call took.
 func (c *crowd) tell(i int, text string) <-chan answer[time.Duration] {
-	return async(func() (time.Duration, error) { return timed(c.t.(*testing.T), c.actor(i), time.Minute, text) })
+	return async(func() (time.Duration, error) { return timed(c.TB, c.actor(i), time.Minute, text) })
 }
 
 // others calls all actors except the first one. Each must reply within limit.
@@ -74,7 +73,7 @@ func TestBlockedTurn(t *testing.T) {
 // TestManyBlockedTurns checks that many blocking turns run at the same time, and not one after the other.
 func TestManyBlockedTurns(t *testing.T) {
 	shared(t, func(t *testing.T, c *crowd) {
-		c.on("sleep", func(context.Context, *cajun.Self) error { during(time.Second); return nil })
+		c.on("sleep", func(context.Context, *cajun.Self) error { time.Sleep(time.Second); return nil })
 		c.others(t, "sleep", time.Second+2*period)
 	})
 }
@@ -117,7 +116,7 @@ func TestGoexitOnSharedWorker(t *testing.T) {
 		entered := make(chan struct{})
 		c.on("exit", func(context.Context, *cajun.Self) error {
 			close(entered)
-			during(period / 2)
+			time.Sleep(period / 2)
 			runtime.Goexit()
 			return nil
 		})

@@ -20,48 +20,48 @@ import (
 )
 
 // schedule sets a timer of a cell. That loads the cell, but creates no instance.
-func (w *world) schedule(k *kind, key any, script string, after time.Duration) {
-	w.t.Helper()
+func (w *cells) schedule(k *kind, key any, script string, after time.Duration) {
+	w.Helper()
 	send := func(ctx context.Context, r *text) error { return k.note.Send(ctx, w.pid(k, key), r) }
-	if err := cajun.Schedule(w.t.Context(), send, wrapperspb.String(script), cajun.Timer{Name: "timer", After: after}); err != nil {
-		w.t.Error(err)
+	if err := cajun.Schedule(w.TB.Context(), send, wrapperspb.String(script), cajun.Timer{Name: "timer", After: after}); err != nil {
+		w.Error(err)
 	}
 }
 
 // TestLoadedActorsWaitForRoom gives slow work to three times the limit in actors that are loaded, but have no instance.
 func TestLoadedActorsWaitForRoom(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	const cells, slow = 300, "wait 1s"
-	for name, work := range map[string]func(w *world, key int) error{
+	const count, slow = 300, "wait 1s"
+	for name, work := range map[string]func(w *cells, key int) error{
 		"timers": nil,
-		"calls": func(w *world, key int) error {
-			_, err := w.try(w.t.Context(), w.stored, key, slow)
+		"calls": func(w *cells, key int) error {
+			_, err := w.try(w.TB.Context(), w.stored, key, slow)
 			return err
 		},
-		"messages": func(w *world, key int) error {
-			return w.stored.note.Send(w.t.Context(), w.pid(w.stored, key), wrapperspb.String(slow))
+		"messages": func(w *cells, key int) error {
+			return w.stored.note.Send(w.TB.Context(), w.pid(w.stored, key), wrapperspb.String(slow))
 		},
-		"processes": func(w *world, key int) error {
-			return w.stored.process.Send(w.t.Context(), w.pid(w.stored, key), wrapperspb.String(slow))
+		"processes": func(w *cells, key int) error {
+			return w.stored.process.Send(w.TB.Context(), w.pid(w.stored, key), wrapperspb.String(slow))
 		},
-		"transactions": func(w *world, key int) error {
-			return cajun.Atomically(w.t.Context(), w.node, func(ctx context.Context) error {
+		"transactions": func(w *cells, key int) error {
+			return cajun.Atomically(w.TB.Context(), w.node, func(ctx context.Context) error {
 				_, err := w.stored.join.Call(ctx, w.pid(w.stored, key), wrapperspb.String(slow))
 				return err
 			})
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(t *testing.T, w *world) {
+			withCells(t, func(t *testing.T, w *cells) {
 				after := time.Hour
 				if work == nil {
 					after = time.Second
 				}
-				for i := range cells {
+				for i := range count {
 					w.schedule(w.stored, i, slow+strings.Repeat(" ", i%2*10_000), after) // a large actor is unloaded while it waits
 				}
 				var callers sync.WaitGroup
-				for i := 0; work != nil && i < cells; i++ {
+				for i := 0; work != nil && i < count; i++ {
 					callers.Go(func() {
 						if err := work(w, i); err != nil {
 							t.Error(err)
@@ -69,9 +69,9 @@ func TestLoadedActorsWaitForRoom(t *testing.T) {
 					})
 				}
 				callers.Wait()
-				during(30 * time.Second)
+				time.Sleep(30 * time.Second)
 				w.wantPeak(100 * mib)
-				for i := range cells {
+				for i := range count {
 					w.add(w.stored, i, "", 2)
 				}
 			})
@@ -81,7 +81,7 @@ func TestLoadedActorsWaitForRoom(t *testing.T) {
 
 // TestCallsThatWaitStopNoOthers checks that calls which wait for room do not keep their method from the actors in memory.
 func TestCallsThatWaitStopNoOthers(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		for i := range 70 {
 			if _, err := w.other.watch.Open(t.Context(), w.pid(w.other, fmt.Sprint("held", i)), new(text)); err != nil {
 				t.Fatal(err)
@@ -91,7 +91,7 @@ func TestCallsThatWaitStopNoOthers(t *testing.T) {
 			w.add(w.other, "held0", "grow", int64(i+1))
 		}
 		w.Collect(false)
-		during(time.Second)
+		time.Sleep(time.Second)
 		var callers sync.WaitGroup
 		for i := range 1000 {
 			callers.Go(func() {
@@ -100,7 +100,7 @@ func TestCallsThatWaitStopNoOthers(t *testing.T) {
 				}
 			})
 		}
-		during(time.Millisecond)
+		time.Sleep(time.Millisecond)
 		began := time.Now()
 		w.add(w.other, "held1", "", 1)
 		if time.Since(began) > 200*time.Millisecond {
@@ -112,20 +112,20 @@ func TestCallsThatWaitStopNoOthers(t *testing.T) {
 
 // TestTransactionsGiveWay runs transactions that each fit into the memory, but together need ten times the limit.
 func TestTransactionsGiveWay(t *testing.T) {
-	const transactions, cells = 50, 10
+	const transactions, cellsEach = 50, 10
 	for _, hasTimers := range []bool{false, true} {
 		t.Run(fmt.Sprint("behind timers ", hasTimers), func(t *testing.T) {
-			inWorld(t, func(t *testing.T, w *world) {
+			withCells(t, func(t *testing.T, w *cells) {
 				for i := 0; hasTimers && i < transactions; i++ {
-					w.schedule(w.stored, i*cells+1, "", 20*time.Millisecond)
+					w.schedule(w.stored, i*cellsEach+1, "", 20*time.Millisecond)
 				}
 				w.size = 2 * mib
 				var callers sync.WaitGroup
 				for i := range transactions {
 					callers.Go(func() {
 						err := cajun.Atomically(t.Context(), w.node, func(ctx context.Context) (err error) {
-							for j := 0; j < cells && err == nil; j++ {
-								_, err = w.stored.join.Call(ctx, w.pid(w.stored, i*cells+j), wrapperspb.String("wait 30ms"))
+							for j := 0; j < cellsEach && err == nil; j++ {
+								_, err = w.stored.join.Call(ctx, w.pid(w.stored, i*cellsEach+j), wrapperspb.String("wait 30ms"))
 							}
 							return err
 						})
@@ -137,7 +137,7 @@ func TestTransactionsGiveWay(t *testing.T) {
 				callers.Wait()
 				w.wantPeak(100 * mib)
 				for i := range transactions {
-					w.add(w.stored, i*cells, "", 2)
+					w.add(w.stored, i*cellsEach, "", 2)
 				}
 			})
 		})
@@ -158,19 +158,19 @@ func (s *slowStore) commit(ctx context.Context, commits []state.Commit, next sta
 	defer s.running.Add(-int64(len(commits)))
 	for most := s.most.Load(); n > most && !s.most.CompareAndSwap(most, n); most = s.most.Load() {
 	}
-	during(200 * time.Millisecond)
+	time.Sleep(200 * time.Millisecond)
 	return next(ctx, commits)
 }
 
 // TestLargeCommitsKeepTheirRoom checks that only as many large actors enter as the memory has room for copies of their commits.
 func TestLargeCommitsKeepTheirRoom(t *testing.T) {
 	store := new(slowStore)
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		store.most.Store(0) // the start has stored the declarations of all methods together
 		var callers sync.WaitGroup
 		for i := range 200 {
 			callers.Go(func() {
-				during(time.Duration(i) * time.Millisecond)
+				time.Sleep(time.Duration(i) * time.Millisecond)
 				w.schedule(w.stored, i, strings.Repeat(" ", 70_000), time.Hour)
 			})
 		}

@@ -12,7 +12,7 @@ import (
 )
 
 // addLight adds small actors without a state.
-func (w *world) addLight(prefix string, n int) {
+func (w *cells) addLight(prefix string, n int) {
 	w.size = 100
 	for i := range n {
 		w.add(w.unstored, fmt.Sprint(prefix, i), "", 1)
@@ -21,34 +21,34 @@ func (w *world) addLight(prefix string, n int) {
 }
 
 // useLight runs a script in the 512 small actors, which may have lost their data.
-func (w *world) useLight(script string) {
+func (w *cells) useLight(script string) {
 	w.size = 100
 	for i := range 512 {
-		if _, err := w.try(w.t.Context(), w.unstored, fmt.Sprint("light", i), script); err != nil {
-			w.t.Fatal(err)
+		if _, err := w.try(w.TB.Context(), w.unstored, fmt.Sprint("light", i), script); err != nil {
+			w.Fatal(err)
 		}
 	}
 }
 
 // openStreams adds small actors that cannot leave.
-func (w *world) openStreams(n int) {
+func (w *cells) openStreams(n int) {
 	w.size = 100
 	for i := range n {
-		if _, err := w.other.watch.Open(w.t.Context(), w.pid(w.other, i), new(text)); err != nil {
-			w.t.Fatal(err)
+		if _, err := w.other.watch.Open(w.TB.Context(), w.pid(w.other, i), new(text)); err != nil {
+			w.Fatal(err)
 		}
 	}
 }
 
 // TestLightActorsStay fills the memory with something else than 512 actors without a state.
 func TestLightActorsStay(t *testing.T) {
-	grow := func(w *world, size int64) {
+	grow := func(w *cells, size int64) {
 		w.allocate(size)
 		w.Collect(false)
-		during(5 * time.Second)
+		time.Sleep(5 * time.Second)
 	}
-	inSteps := func(script string) func(*world) {
-		return func(w *world) {
+	inSteps := func(script string) func(*cells) {
+		return func(w *cells) {
 			for _, size := range []int64{76, 8, 8} {
 				grow(w, size*mib)
 				w.addLight(fmt.Sprint(w.Read().Live, "/"), 80)
@@ -58,21 +58,21 @@ func TestLightActorsStay(t *testing.T) {
 	}
 	for name, c := range map[string]struct {
 		lost int
-		fill func(*world)
+		fill func(*cells)
 	}{
-		"own data": {2, func(w *world) { grow(w, 80*mib) }},
-		"slow OnPassivate": {2, func(w *world) {
+		"own data": {2, func(w *cells) { grow(w, 80*mib) }},
+		"slow OnPassivate": {2, func(w *cells) {
 			w.leaving = time.Second
 			grow(w, 80*mib)
 		}},
-		"own data that grow again": {2 + 20, func(w *world) {
+		"own data that grow again": {2 + 20, func(w *cells) {
 			grow(w, 80*mib)
 			w.addLight("used meanwhile", 20)
 			grow(w, 10*mib)
 		}},
 		"own data that grow between calls":              {2 + 2 + 2, inSteps("")},
 		"own data that grow between calls with garbage": {2 + 16 + 16, inSteps("litter")},
-		"own data after heavy actors": {80 + 512/4, func(w *world) {
+		"own data after heavy actors": {80 + 512/4, func(w *cells) {
 			for i := range 80 {
 				w.add(w.unstored, i, "", 1)
 				w.useLight("")
@@ -80,26 +80,26 @@ func TestLightActorsStay(t *testing.T) {
 			}
 			grow(w, 80*mib)
 		}},
-		"own data that come back": {2 + 2, func(w *world) {
+		"own data that come back": {2 + 2, func(w *cells) {
 			grow(w, 80*mib)
 			grow(w, -80*mib)
 			w.addLight("used meanwhile", 20)
 			grow(w, 90*mib)
 		}},
-		"own data beside streams": {2 + 16, func(w *world) {
+		"own data beside streams": {2 + 16, func(w *cells) {
 			w.openStreams(3)
 			grow(w, 80*mib)
 		}},
-		"streams": {2 + 16, func(w *world) {
+		"streams": {2 + 16, func(w *cells) {
 			leave, _ := w.fill()
 			leave()
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			inWorld(t, func(t *testing.T, w *world) {
+			withCells(t, func(t *testing.T, w *cells) {
 				w.addLight("light", 512)
 				c.fill(w)
-				during(time.Minute)
+				time.Sleep(time.Minute)
 				w.addLight("later", 1)
 				if got := int(w.metric("cajun_memory_losses_total")); got > c.lost {
 					t.Errorf("%d actors have lost their data, want at most %d", got, c.lost)
@@ -114,7 +114,7 @@ func TestLightActorsStay(t *testing.T) {
 func TestHeavyActorsBehindLightOnes(t *testing.T) {
 	for _, c := range []struct{ streams, between int }{{0, 0}, {0, 10}, {20, 0}, {20, 10}} {
 		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
-			inWorld(t, func(t *testing.T, w *world) {
+			withCells(t, func(t *testing.T, w *cells) {
 				w.openStreams(c.streams)
 				w.addLight("light", 512)
 				for i := 0; i < 200 && !t.Failed(); i++ {
@@ -135,19 +135,19 @@ func TestHeavyActorsBehindLightOnes(t *testing.T) {
 func TestFewActorsGrow(t *testing.T) {
 	for script, peak := range map[string]int64{"": 90, "litter": 100} {
 		t.Run(script, func(t *testing.T) {
-			inWorld(t, func(t *testing.T, w *world) {
+			withCells(t, func(t *testing.T, w *cells) {
 				w.addLight("light", 512)
 				w.allocate(70 * mib)
 				for i := range 45 {
 					w.useLight(script)
-					during(time.Second)
+					time.Sleep(time.Second)
 					for j, script := range []string{"grow", "", ""} {
 						if _, err := w.try(t.Context(), w.unstored, (i+j)%3, script); err != nil {
 							t.Fatal(err)
 						}
 					}
 					w.Collect(false)
-					during(time.Second)
+					time.Sleep(time.Second)
 				}
 				w.wantPeak(peak * mib)
 				if got := w.metric("cajun_memory_losses_total"); script == "" && got > 40 {
@@ -161,7 +161,7 @@ func TestFewActorsGrow(t *testing.T) {
 // TestSampleMissesHeavyActors has so few heavy actors that the node suspects its streams. It finds them later, and then refuses no more.
 func TestSampleMissesHeavyActors(t *testing.T) {
 	thorough.Slow(t, "it takes a second or more")
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		w.openStreams(20)
 		fill := func(prefix string) error {
 			w.addLight(prefix, 600)
@@ -173,18 +173,18 @@ func TestSampleMissesHeavyActors(t *testing.T) {
 				w.add(w.unstored, fmt.Sprint(prefix, "heavy", i%15), "grow", int64(i/15+2))
 				w.Collect(false)
 			}
-			during(2 * time.Second)
+			time.Sleep(2 * time.Second)
 			w.addLight(prefix+"last", 1)
 			w.allocate(2 * mib)
 			w.Collect(false)
-			during(2 * time.Second)
+			time.Sleep(2 * time.Second)
 			_, err := w.try(t.Context(), w.stored, prefix, "")
 			return err
 		}
 		if err := fill("a"); !errors.Is(err, cajun.ErrMemoryFull) {
 			t.Fatalf("after the first sample, the error is %v", err)
 		}
-		during(2 * time.Minute)
+		time.Sleep(2 * time.Minute)
 		if err := fill("b"); err != nil {
 			t.Error(err)
 		}

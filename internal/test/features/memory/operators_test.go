@@ -10,7 +10,7 @@ import (
 )
 
 // firstLane returns the worst lane that operators see, or nil.
-func firstLane(t *testing.T, w *world) *adminv1.Lane {
+func firstLane(t *testing.T, w *cells) *adminv1.Lane {
 	t.Helper()
 	c, err := extend.Engine(w.node).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
 	if err != nil {
@@ -25,12 +25,12 @@ func firstLane(t *testing.T, w *world) *adminv1.Lane {
 }
 
 func TestOperatorsSeeFullMemory(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		var callers sync.WaitGroup
 		for i := range 150 {
 			callers.Go(func() { w.add(w.stored, i, "wait 4s", 1) })
 		}
-		during(2 * time.Second)
+		time.Sleep(2 * time.Second)
 		if l := firstLane(t, w); l.GetBottleneck() != "memory" || l.GetWaiting() == 0 || l.GetLongestWait().AsDuration() < time.Second {
 			t.Errorf("while new actors wait: %v", l)
 		}

@@ -24,7 +24,7 @@ import (
 
 // TestLeastRecentlyUsedLeave scans ten times the limit in two kinds. Hot actors and those without a state stay.
 func TestLeastRecentlyUsedLeave(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		w.add(w.unstored, "unstored", "", 1)
 		kinds := []*kind{w.stored, w.other}
 		for i := range 1000 {
@@ -39,7 +39,7 @@ func TestLeastRecentlyUsedLeave(t *testing.T) {
 		if len(gone) > 985 {
 			t.Errorf("%d of 1,000 actors have left, which is more than necessary", len(gone))
 		}
-		during(time.Second)
+		time.Sleep(time.Second)
 		gone = w.gone()
 		for i := range len(gone) {
 			if !slices.Contains(gone, fmt.Sprint(i)) {
@@ -58,13 +58,13 @@ func TestLeastRecentlyUsedLeave(t *testing.T) {
 func TestCallersWaitForRoom(t *testing.T) {
 	for _, script := range []string{"wait 1s", "call nested wait 1ms"} {
 		t.Run(script, func(t *testing.T) {
-			inWorld(t, func(t *testing.T, w *world) {
+			withCells(t, func(t *testing.T, w *cells) {
 				w.leaving = 300 * time.Millisecond
 				var callers sync.WaitGroup
 				for i := range 400 {
 					callers.Go(func() { w.add(w.other, i, strings.Replace(script, "nested", fmt.Sprint("nested", i), 1), 1) })
 				}
-				during(100 * time.Millisecond)
+				time.Sleep(100 * time.Millisecond)
 				if got := engine.PartsOf(extend.Engine(w.node)).Actors().MemoryPressure(); got != memory.Delaying {
 					t.Errorf("the pressure is %v, want Delaying", got)
 				}
@@ -77,12 +77,12 @@ func TestCallersWaitForRoom(t *testing.T) {
 
 // TestActorsThatGrow checks that actors leave although no new one comes.
 func TestActorsThatGrow(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		w.size = 0
 		for round, script := range []string{"", "grow"} {
 			for i := range 300 {
 				w.add(w.stored, i, script, int64(round+1))
-				during(2 * time.Millisecond)
+				time.Sleep(2 * time.Millisecond)
 			}
 		}
 		w.wantPeak(90 * mib)
@@ -91,7 +91,7 @@ func TestActorsThatGrow(t *testing.T) {
 
 // TestActorsWithoutStateGoLast checks that they leave if nothing else can, the least recently used first.
 func TestActorsWithoutStateGoLast(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		w.add(w.unstored, "first", "", 1)
 		w.add(w.stored, "stored", "", 1)
 		for i := range 500 {
@@ -111,14 +111,14 @@ func TestActorsWithoutStateGoLast(t *testing.T) {
 
 // TestRefusal fills the memory with actors that have streams.
 func TestRefusal(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		leave, err := w.fill()
 		if connect.CodeOf(err) != connect.CodeResourceExhausted || cajun.OutcomeOf(err) != guarantee.NotExecuted ||
 			!strings.Contains(err.Error(), "100 MiB from GOMEMLIMIT") || !strings.Contains(err.Error(), "add nodes") {
 			t.Errorf("the refusal is %v, with the outcome %v", err, cajun.OutcomeOf(err))
 		}
 		began := time.Now()
-		_, err = w.stored.add.Call(t.Context(), cajun.NewPid(w.cluster.Client(), w.stored.Kind, "remote"), new(text))
+		_, err = w.stored.add.Call(t.Context(), cajun.NewPid(w.Client(), w.stored.Kind, "remote"), new(text))
 		if !errors.Is(err, cajun.ErrMemoryFull) || time.Since(began) > time.Second {
 			t.Errorf("another node got %v after %v, want ErrMemoryFull at once", err, time.Since(began))
 		}
@@ -126,7 +126,7 @@ func TestRefusal(t *testing.T) {
 		if err := cajun.Unschedule(t.Context(), w.pid(w.stored, "cold"), "timer"); err != nil {
 			t.Errorf("the removal of a timer is refused: %v", err)
 		}
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		if got := engine.PartsOf(extend.Engine(w.node)).Actors().MemoryPressure(); got != memory.Refusing || w.metric("cajun_memory_refusals_total") != 2 ||
 			w.metric("cajun_memory_limit_bytes") != 100*mib || w.metric("cajun_memory_used_bytes") < 75*mib {
 			t.Errorf("the pressure is %v, or the metrics are wrong", got)
@@ -138,19 +138,19 @@ func TestRefusal(t *testing.T) {
 		})
 		w.wantPeak(95 * mib)
 		leave()
-		during(time.Second)
+		time.Sleep(time.Second)
 		w.add(w.stored, "remote", "", 1)
 	})
 }
 
 // TestRefusalBeforeTheDeadline checks that a caller with little time gets the reason, too.
 func TestRefusalBeforeTheDeadline(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		var callers sync.WaitGroup
 		for i := range 150 {
 			callers.Go(func() { w.add(w.stored, i, "wait 4s", 1) })
 		}
-		during(time.Second)
+		time.Sleep(time.Second)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		if _, err := w.try(ctx, w.stored, "late", ""); !errors.Is(err, cajun.ErrMemoryFull) {
@@ -162,7 +162,7 @@ func TestRefusalBeforeTheDeadline(t *testing.T) {
 
 // TestStoredWorkIsPostponed checks timers, messages and processes of actors that get no room. Each has only one attempt.
 func TestStoredWorkIsPostponed(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		const timers = 300 // more than the node loads at the same time
 		for i := range timers {
 			w.schedule(w.stored, i, "", 2*time.Second)
@@ -173,7 +173,7 @@ func TestStoredWorkIsPostponed(t *testing.T) {
 			w.other.process.Send(t.Context(), w.pid(w.other, "held3"), wrapperspb.String("call step"))); err != nil {
 			t.Fatal(err)
 		}
-		during(time.Second)
+		time.Sleep(time.Second)
 		if _, err := w.stored.watch.Open(t.Context(), w.pid(w.stored, "held"), new(text)); err != nil {
 			t.Fatal(err)
 		}
@@ -185,12 +185,12 @@ func TestStoredWorkIsPostponed(t *testing.T) {
 		if _, err := w.stored.watch.Open(t.Context(), w.pid(w.stored, "cold"), new(text)); !errors.Is(err, cajun.ErrMemoryFull) {
 			t.Errorf("got %v, want ErrMemoryFull", err)
 		}
-		during(30 * time.Second)
+		time.Sleep(30 * time.Second)
 		w.add(w.other, "held0", "", 2) // the timers of an actor in memory run
 		w.wantPeak(100 * mib)
 		leave()
 		w.allocate(-7 * mib)
-		during(40 * time.Second)
+		time.Sleep(40 * time.Second)
 		for i := range timers {
 			w.add(w.stored, i, "", 2)
 		}
@@ -211,18 +211,18 @@ func TestOwnHeap(t *testing.T) {
 		pause        time.Duration
 	}{{"before the actors", 0, 0, 0}, {"after the actors", 320, 0, time.Second}, {"with few actors", 10, 0, 0}, {"with many actors", 320, 1, 0}} {
 		t.Run(c.name, func(t *testing.T) {
-			inWorld(t, func(t *testing.T, w *world) {
+			withCells(t, func(t *testing.T, w *cells) {
 				w.size = 1000
 				for i := range c.before {
 					w.add(w.unstored, i, "", 1)
 				}
-				during(c.pause)
+				time.Sleep(c.pause)
 				w.allocate(110 * mib)
-				during(time.Second)
+				time.Sleep(time.Second)
 				for i := range 500 {
 					w.add(w.unstored, fmt.Sprint("later", i), "", 1)
 				}
-				during(time.Minute)
+				time.Sleep(time.Minute)
 				if gone := w.gone(); len(gone) > c.lost {
 					t.Errorf("%d actors have left, want at most %d", len(gone), c.lost)
 				}
@@ -233,14 +233,14 @@ func TestOwnHeap(t *testing.T) {
 
 // TestLimitChanges checks that the node follows the smallest limit, also if that is set later.
 func TestLimitChanges(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		scan := func(from int, want int64) {
 			t.Helper()
-			during(2 * time.Second)
+			time.Sleep(2 * time.Second)
 			for i := range 300 {
 				w.add(w.stored, from+i, "", 1)
 			}
-			during(2 * time.Second)
+			time.Sleep(2 * time.Second)
 			w.change(func() {
 				if w.live > want*3/4 || w.live < want/4 {
 					t.Errorf("the actors take %d MiB under a limit of %d MiB", w.live/mib, want/mib)
@@ -256,7 +256,7 @@ func TestLimitChanges(t *testing.T) {
 
 // TestTwoNodesInOneProcess checks that a node keeps its actors without a state while another one fills the heap.
 func TestTwoNodesInOneProcess(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		second := *w
 		second.node = cajuntest.Start(t, 1, w.hosts()).Node(0)
 		w.size = 1000
@@ -267,7 +267,7 @@ func TestTwoNodesInOneProcess(t *testing.T) {
 		for i := range 500 {
 			w.add(w.stored, i, "", 1)
 			second.add(w.unstored, i%100, "", int64(i/100+2))
-			during(time.Millisecond)
+			time.Sleep(time.Millisecond)
 		}
 		w.wantPeak(90 * mib)
 	})
@@ -283,7 +283,7 @@ func TestWrongLimits(t *testing.T) {
 
 // TestRefusedCallIsNoAttempt has a timer and a message whose handlers run, and return that the actor which they call has got no room.
 func TestRefusedCallIsNoAttempt(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		w.schedule(w.other, "held1", "call timer", 20*time.Second)
 		if _, err := w.stored.watch.Open(t.Context(), w.pid(w.stored, "held"), new(text)); err != nil {
 			t.Fatal(err)
@@ -291,17 +291,17 @@ func TestRefusedCallIsNoAttempt(t *testing.T) {
 		leave, _ := w.fill()
 		w.allocate(12 * mib) // more than the reserve for the calls of handlers
 		w.Collect(false)
-		during(2 * time.Second)
+		time.Sleep(2 * time.Second)
 		w.add(w.other, "held2", "send held call message", 1)
-		during(30 * time.Second)
+		time.Sleep(30 * time.Second)
 		if err := w.other.process.Send(t.Context(), w.pid(w.other, "held1"), wrapperspb.String("call held")); err != nil {
 			t.Fatal(err)
 		}
-		during(20 * time.Second)
+		time.Sleep(20 * time.Second)
 		w.add(w.other, "held1", "", 2) // the timer has not held up the process
 		leave()
 		w.allocate(-12 * mib)
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.add(w.stored, "timer", "", 2)
 		w.add(w.stored, "message", "", 2)
 		if got := w.metric("cajun_dead_letters_total"); got != 0 {
@@ -312,13 +312,13 @@ func TestRefusedCallIsNoAttempt(t *testing.T) {
 
 // TestRefusedActivationIsNoAttempt has a message whose receiver needs another actor to be created, which gets no room for a while.
 func TestRefusedActivationIsNoAttempt(t *testing.T) {
-	inWorld(t, func(t *testing.T, w *world) {
+	withCells(t, func(t *testing.T, w *cells) {
 		w.add(w.other, "sender", "", 1)
 		w.change(func() { w.spawnError = fmt.Errorf("the settings: %w", cajun.ErrMemoryFull) })
 		w.add(w.other, "sender", "send receiver", 2)
-		during(30 * time.Second)
+		time.Sleep(30 * time.Second)
 		w.change(func() { w.spawnError = nil })
-		during(time.Minute)
+		time.Sleep(time.Minute)
 		w.add(w.stored, "receiver", "", 2)
 	})
 }

@@ -20,7 +20,7 @@ import (
 	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
-	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
@@ -91,11 +91,10 @@ func newKind(name string) *kind {
 		cajun.NewOneWay[*text](k, "Process", once), cajun.NewStream[*text, *number](k, "Watch", cajun.MethodOptions{})}
 }
 
-// world is a node with two kinds with a state, and one without.
-type world struct {
+// cells is a node with two kinds with a state, and one without.
+type cells struct {
+	*harness.World
 	*heap
-	t                       *testing.T
-	cluster                 *cajuntest.Cluster
 	node                    *cajun.Node
 	stored, other, unstored *kind
 	// size is the size of new cells, and leaving how long their OnPassivate takes.
@@ -106,20 +105,19 @@ type world struct {
 	spawnError error
 }
 
-// inWorld runs a test in fake time, with a heap under GOMEMLIMIT.
-func inWorld(t *testing.T, test func(*testing.T, *world), opts ...cajun.Option) {
-	t.Parallel()
-	bubble.Test(t, func(t *testing.T) {
-		w := &world{heap: &heap{reading: memory.Reading{GoLimit: 100 * mib, Percent: 100}}, t: t, size: mib,
+// withCells runs a test in fake time, with a heap under GOMEMLIMIT. Its node has no neutral options.
+func withCells(t *testing.T, test func(*testing.T, *cells), opts ...cajun.Option) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := &cells{heap: &heap{reading: memory.Reading{GoLimit: 100 * mib, Percent: 100}}, size: mib,
 			stored: newKind("test.v1.Stored"), other: newKind("test.v1.Other"), unstored: newKind("test.v1.Unstored")}
-		w.cluster = cajuntest.Start(t, 1, w.hosts(), cajun.WithLeaseTTL(time.Hour), cajun.Options(opts...))
-		w.node = w.cluster.Node(0)
+		w.World = &harness.World{TB: t, Cluster: cajuntest.Start(t, 1, w.hosts(), cajun.WithLeaseTTL(time.Hour), cajun.Options(opts...))}
+		w.node = w.Node(0)
 		test(t, w)
 	})
 }
 
-// hosts returns the options of a node of the world.
-func (w *world) hosts() cajun.Option {
+// hosts returns the options of a node with the cells.
+func (w *cells) hosts() cajun.Option {
 	spawn := func(self *cajun.Self, sum *number) (_ *cell, err error) {
 		w.change(func() { err = w.spawnError })
 		if err != nil {
@@ -144,7 +142,7 @@ func (w *world) hosts() cajun.Option {
 
 // cell is an actor that takes a part of the heap.
 type cell struct {
-	w    *world
+	w    *cells
 	self *cajun.Self
 	sum  *number
 	size int64
@@ -194,60 +192,58 @@ func addLater(p *cajun.Process[*cell], script *text) error {
 	return p.Turn("add", func(ctx context.Context, c *cell) error { return c.note(ctx, script) })
 }
 
-func (w *world) pid(k *kind, key any) cajun.Pid { return cajun.NewPid(w.node, k.Kind, fmt.Sprint(key)) }
+func (w *cells) pid(k *kind, key any) cajun.Pid { return cajun.NewPid(w.node, k.Kind, fmt.Sprint(key)) }
 
-func (w *world) try(ctx context.Context, k *kind, key any, script string) (int64, error) {
+func (w *cells) try(ctx context.Context, k *kind, key any, script string) (int64, error) {
 	sum, err := k.add.Call(ctx, w.pid(k, key), wrapperspb.String(script))
 	return sum.GetValue(), err
 }
 
 // add calls a cell, and checks its new sum.
-func (w *world) add(k *kind, key any, script string, want int64) {
-	w.t.Helper()
-	if sum, err := w.try(w.t.Context(), k, key, script); err != nil || sum != want {
-		w.t.Errorf("the cell %v of %s has the sum %d and the error %v, want %d", key, k.Name, sum, err, want)
+func (w *cells) add(k *kind, key any, script string, want int64) {
+	w.Helper()
+	if sum, err := w.try(w.TB.Context(), k, key, script); err != nil || sum != want {
+		w.Errorf("the cell %v of %s has the sum %d and the error %v, want %d", key, k.Name, sum, err, want)
 	}
 }
 
 // fill opens streams of new cells until the node refuses one. It returns the refusal, and a function that ends the streams.
-func (w *world) fill() (leave func(), refusal error) {
-	w.t.Helper()
-	ctx, leave := context.WithCancel(w.t.Context())
-	w.t.Cleanup(leave)
+func (w *cells) fill() (leave func(), refusal error) {
+	w.Helper()
+	ctx, leave := context.WithCancel(w.TB.Context())
+	w.Cleanup(leave)
 	for i := range 200 {
 		if _, err := w.other.watch.Open(ctx, w.pid(w.other, fmt.Sprint("held", i)), new(text)); errors.Is(err, cajun.ErrMemoryFull) {
 			return leave, err
 		} else if err != nil {
-			w.t.Fatal(err)
+			w.Fatal(err)
 		}
 	}
-	w.t.Fatal("the node has taken twice its limit")
+	w.Fatal("the node has taken twice its limit")
 	return nil, nil
 }
 
 // gone returns the keys of the cells that have left memory so far.
-func (w *world) gone() (keys []string) {
+func (w *cells) gone() (keys []string) {
 	w.change(func() { keys = slices.Clone(w.left) })
 	return keys
 }
 
 // wantPeak checks the largest live heap so far.
-func (w *world) wantPeak(most int64) {
-	w.t.Helper()
+func (w *cells) wantPeak(most int64) {
+	w.Helper()
 	w.change(func() {
 		if w.peak > most {
-			w.t.Errorf("the live heap had %d MiB, want at most %d", w.peak/mib, most/mib)
+			w.Errorf("the live heap had %d MiB, want at most %d", w.peak/mib, most/mib)
 		}
 	})
 }
 
 // metric returns the sum of the series of a metric.
-func (w *world) metric(name string) (sum float64) {
-	w.t.Helper()
+func (w *cells) metric(name string) (sum float64) {
+	w.Helper()
 	var all strings.Builder
-	if err := w.node.WriteMetrics(&all); err != nil {
-		w.t.Fatal(err)
-	}
+	w.Must(w.node.WriteMetrics(&all))
 	for line := range strings.Lines(all.String()) {
 		if fields := strings.Fields(line); strings.HasPrefix(line, name) {
 			value, _ := strconv.ParseFloat(fields[len(fields)-1], 64)
@@ -256,5 +252,3 @@ func (w *world) metric(name string) (sum float64) {
 	}
 	return sum
 }
-
-func during(d time.Duration) { <-time.After(d) }

@@ -3,6 +3,7 @@ package recorded
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -11,7 +12,7 @@ import (
 )
 
 // putMany is the steps that give an actor more rows than one step of the background work deletes. It leaves their commits out.
-func (w *world) putMany(key string) {
+func (w *recordedCells) putMany(key string) {
 	w.step("many rows", func() (err error) {
 		for page := 0; page < 12 && err == nil; page++ {
 			var names []string
@@ -35,7 +36,7 @@ func failReads(n int64) handler {
 }
 
 func TestRows(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		w.do("rows without a state", "a", put("a", "b", "c", "d"))
 		w.do("one is deleted", "a", func(ctx context.Context, c *cell) error { return c.items.Delete(ctx, "b") })
 		w.do("a range is deleted", "a", deleteFrom("c"))
@@ -47,7 +48,7 @@ func TestRows(t *testing.T) {
 }
 
 func TestFailures(t *testing.T) {
-	record(t, time.Second, plain(), func(w *world) {
+	record(t, time.Second, plain(), func(w *recordedCells) {
 		w.putMany("a")
 		w.do("a range is deleted, and the next read fails", "a", deleteFrom("r0100"), failReads(1))
 		w.changeQueue("b", "Work", adminv1.QueueChange_QUEUE_CHANGE_PAUSE)
@@ -64,7 +65,7 @@ func TestFailures(t *testing.T) {
 func TestRestart(t *testing.T) {
 	p := plain()
 	p.flow = waitForOne(9 * time.Minute)
-	record(t, time.Minute, p, func(w *world) {
+	record(t, time.Minute, p, func(w *recordedCells) {
 		w.do("a timer", "a", later(cajun.Timer{Name: "t", After: 9 * time.Minute}, add(1)))
 		w.send("a process", w.cell("b").Flow, add(10))
 		w.send("an element that fails", w.cell("c").Work, add(1), failing(1, 9*time.Minute))
@@ -86,13 +87,11 @@ func TestRestart(t *testing.T) {
 }
 
 // blocking does not end in its first runs.
-func blocking(runs int) handler {
+func blocking(runs int64) handler {
+	var begun atomic.Int64
 	return func(ctx context.Context, c *cell) error {
-		c.w.mu.Lock()
-		runs--
-		blocks := runs >= 0
-		c.w.mu.Unlock()
-		if blocks {
+		run := begun.Add(1)
+		if run <= runs {
 			return pause(time.Hour)(ctx, c)
 		}
 		return nil
@@ -100,16 +99,16 @@ func blocking(runs int) handler {
 }
 
 func TestCrashes(t *testing.T) {
-	for name, begin := range map[string]func(w *world, f handler) error{
-		"Timer": func(w *world, f handler) error {
+	for name, begin := range map[string]func(w *recordedCells, f handler) error{
+		"Timer": func(w *recordedCells, f handler) error {
 			return errOf(w.cell("a").Do(w.ctx, w.script(later(cajun.Timer{Name: "t"}, f))))
 		},
-		"Message": func(w *world, f handler) error { return errOf(w.cell("a").Do(w.ctx, w.script(tell("b", f)))) },
-		"Element": func(w *world, f handler) error { return w.cell("a").Work(w.ctx, w.script(f)) },
-		"Process": func(w *world, f handler) error { return w.cell("a").Flow(w.ctx, w.script(f)) },
+		"Message": func(w *recordedCells, f handler) error { return errOf(w.cell("a").Do(w.ctx, w.script(tell("b", f)))) },
+		"Element": func(w *recordedCells, f handler) error { return w.cell("a").Work(w.ctx, w.script(f)) },
+		"Process": func(w *recordedCells, f handler) error { return w.cell("a").Flow(w.ctx, w.script(f)) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			record(t, time.Minute, plain(), func(w *world) {
+			record(t, time.Minute, plain(), func(w *recordedCells) {
 				w.step("the node crashes in two runs", func() error {
 					running := make(chan struct{}, 3)
 					err := begin(w, all(add(1), func(context.Context, *cell) error { running <- struct{}{}; return nil }, blocking(2)))
@@ -126,7 +125,7 @@ func TestCrashes(t *testing.T) {
 }
 
 func TestEndedProcesses(t *testing.T) {
-	record(t, time.Minute, plain(), func(w *world) {
+	record(t, time.Minute, plain(), func(w *recordedCells) {
 		w.send("a process ends", w.cell("a").Flow, add(1))
 		w.jump("half a day", day/2)
 		w.send("another one ends", w.cell("a").Flow, add(1))
@@ -138,7 +137,7 @@ func TestEndedProcesses(t *testing.T) {
 func TestDeadProcesses(t *testing.T) {
 	p := plain()
 	p.flow = func(process) error { time.Sleep(20 * time.Millisecond); return giveUp(context.Background(), nil) }
-	record(t, ofProcesses, p, func(w *world) {
+	record(t, ofProcesses, p, func(w *recordedCells) {
 		w.step("as many dead processes as stay in memory", func() (err error) {
 			for i := 0; i < 64 && err == nil; i++ {
 				err = w.cell("a").Flow(w.ctx, w.script())
@@ -156,7 +155,7 @@ func TestDeadProcesses(t *testing.T) {
 
 // TestUpdates changes the program, so that the node has to store its actors again.
 func TestUpdates(t *testing.T) {
-	record(t, 4*time.Minute, program{flow: waitForOne(cajun.NoLimit)}, func(w *world) {
+	record(t, 4*time.Minute, program{flow: waitForOne(cajun.NoLimit)}, func(w *recordedCells) {
 		update := func(name string, change func(*program)) {
 			change(&w.program)
 			w.step(name, w.restart)

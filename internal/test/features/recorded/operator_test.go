@@ -13,32 +13,32 @@ import (
 
 const cells = seamsv1cajun.CellKind
 
-func (w *world) deleteActor(name, kind, key string) {
+func (w *recordedCells) deleteActor(name, kind, key string) {
 	w.step(name, func() error {
 		return errOf(w.admin.DeleteActor(w.ctx, &adminv1.DeleteActorRequest{Kind: kind, Key: key}))
 	})
 }
 
-func (w *world) passivate(key string) {
+func (w *recordedCells) passivate(key string) {
 	w.step(key+" leaves memory", func() error {
 		return errOf(w.admin.PassivateActor(w.ctx, &adminv1.PassivateActorRequest{Kind: cells, Key: key}))
 	})
 }
 
-func (w *world) changeTimer(key, name string, change adminv1.TimerChange) {
+func (w *recordedCells) changeTimer(key, name string, change adminv1.TimerChange) {
 	w.step(change.String(), func() error {
 		return errOf(w.admin.ChangeTimer(w.ctx, &adminv1.ChangeTimerRequest{Kind: cells, Key: key, Name: name, Change: change}))
 	})
 }
 
 // changeProcess changes the process that the text has shown last.
-func (w *world) changeProcess(key string, change adminv1.ProcessChange) {
+func (w *recordedCells) changeProcess(key string, change adminv1.ProcessChange) {
 	w.step(change.String(), func() error {
 		return errOf(w.admin.ChangeProcess(w.ctx, &adminv1.ChangeProcessRequest{Kind: cells, Key: key, Id: w.text.process, Change: change}))
 	})
 }
 
-func (w *world) changeQueue(key, method string, change adminv1.QueueChange) {
+func (w *recordedCells) changeQueue(key, method string, change adminv1.QueueChange) {
 	w.step(change.String(), func() error {
 		return errOf(extend.Engine(w.Node(w.node)).Queues().ChangeQueue(w.ctx,
 			&adminv1.ChangeQueueRequest{Kind: cells, Key: key, Method: method, Change: change, AllowNew: true}))
@@ -46,7 +46,7 @@ func (w *world) changeQueue(key, method string, change adminv1.QueueChange) {
 }
 
 // changeLetter resends or discards the dead letter at a position in the list of a kind.
-func (w *world) changeLetter(name, kind string, position int, change func(*cajun.Node, context.Context, cajun.DeadLetter) error) {
+func (w *recordedCells) changeLetter(name, kind string, position int, change func(*cajun.Node, context.Context, cajun.DeadLetter) error) {
 	w.step(name, func() error {
 		for letter, err := range w.Node(w.node).DeadLetters(w.ctx, kind) {
 			if err != nil {
@@ -57,7 +57,7 @@ func (w *world) changeLetter(name, kind string, position int, change func(*cajun
 				return change(w.Node(w.node), w.ctx, letter)
 			}
 		}
-		w.t.Errorf("%s: there is no such dead letter", name)
+		w.Errorf("%s: there is no such dead letter", name)
 		return nil
 	})
 }

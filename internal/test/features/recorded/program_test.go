@@ -46,7 +46,7 @@ type program struct {
 }
 
 // hosts declares the cells by hand, so that their options can change. Single has a strict order and a rate.
-func (w *world) hosts(p program) cajun.Option {
+func (w *recordedCells) hosts(p program) cajun.Option {
 	kind := &cajun.Kind{Name: seamsv1cajun.CellKind, Schema: &seamsv1.File_seams_v1_seams_proto, Indexes: p.indexes, Home: "tenant",
 		Delivery: guarantee.ExactlyOnce, TTL: p.ttl, Shards: 8}
 	p.tell = cajun.NewOneWay[script](kind, "Tell", cajun.MethodOptions{Retry: guarantee.RetryPolicy{MaxAttempts: 3}})
@@ -109,7 +109,7 @@ func turnOf(p process, s script) error {
 // cell runs the functions of a scenario as its handlers.
 type cell struct {
 	*cajun.Self
-	w     *world
+	w     *recordedCells
 	p     *program
 	state *seamsv1.State
 	value *int64
@@ -118,10 +118,7 @@ type cell struct {
 
 func (c *cell) handle(ctx context.Context, s script) error {
 	time.Sleep(handlerTime)
-	c.w.mu.Lock()
-	f := c.w.scripts[s.GetId()]
-	c.w.mu.Unlock()
-	return f(ctx, c)
+	return c.w.scripts.Get(s.GetId()+1)(ctx, c)
 }
 
 func (c *cell) Do(ctx context.Context, s script) (*seamsv1.State, error) {

@@ -22,7 +22,7 @@ const (
 // store notes the commits of the actors of the tests. It takes statements, and refuses those with the word "refused".
 type store struct {
 	memory *memstate.Store
-	w      *world
+	w      *recordedCells
 	// failedReads is the number of the next reads of rows that fail, and failedCommits that of the commits without room.
 	failedReads, failedCommits atomic.Int64
 

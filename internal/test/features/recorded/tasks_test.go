@@ -12,7 +12,7 @@ import (
 )
 
 func TestMessages(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		w.send("a one-way call", w.cell("a").Tell, add(1))
 		w.send("at AT_MOST_ONCE", w.cell("a").Hint, add(1))
 		w.step("at AT_LEAST_ONCE", func() error { return w.cell("a").Hint(cajun.WithLevel(w.ctx, guarantee.AtLeastOnce), w.script(add(1))) })
@@ -27,7 +27,7 @@ func TestMessages(t *testing.T) {
 }
 
 func TestDeadLetters(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		w.send("a one-way call is given up", w.cell("a").Tell, giveUp)
 		w.changeLetter("it is sent again", cells, 0, (*cajun.Node).Resend)
 		w.passivate("a")
@@ -48,7 +48,7 @@ func sendAll(to func(*cell) cajun.Receivers, steps ...handler) handler {
 
 // TestSendAll has one receiver for each message, because several would commit in any order.
 func TestSendAll(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		keys := func(*cell) cajun.Receivers { return cajun.Keys{"b"} }
 		w.do("to keys", "a", sendAll(keys, add(1)))
 		w.do("to rows", "a", put("b"), sendAll(func(c *cell) cajun.Receivers { return c.items }, add(1)))
@@ -59,7 +59,7 @@ func TestSendAll(t *testing.T) {
 }
 
 func TestTimers(t *testing.T) {
-	record(t, ofProcesses, plain(), func(w *world) {
+	record(t, ofProcesses, plain(), func(w *recordedCells) {
 		schedule := func(name string, method func(context.Context, script) error, t cajun.Timer, steps ...handler) {
 			w.step(name, func() error { return cajun.Schedule(w.ctx, method, w.script(steps...), t) })
 		}
@@ -87,7 +87,7 @@ func enqueue(n int, steps ...handler) handler {
 }
 
 func TestQueues(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		w.send("an element", w.cell("a").Work, add(1))
 		w.do("an element from another actor", "b", func(ctx context.Context, c *cell) error { return c.pid("a").Work(ctx, w.script(add(1))) })
 		w.changeQueue("a", "Work", adminv1.QueueChange_QUEUE_CHANGE_PAUSE)
@@ -104,7 +104,7 @@ func TestQueues(t *testing.T) {
 }
 
 func TestRates(t *testing.T) {
-	record(t, ofProcesses, plain(), func(w *world) {
+	record(t, ofProcesses, plain(), func(w *recordedCells) {
 		for range 3 {
 			w.send("an element", w.cell("a").Single, add(1))
 		}
@@ -141,7 +141,7 @@ func TestProcesses(t *testing.T) {
 		}
 		return waitForOne(100 * time.Second)(p)
 	}
-	record(t, ofProcesses, p, func(w *world) {
+	record(t, ofProcesses, p, func(w *recordedCells) {
 		w.send("a process waits", w.cell("a").Flow, add(10))
 		w.do("a handler does not end the wait", "a", add(2))
 		w.do("a handler ends it", "a", add(-1))
@@ -166,7 +166,7 @@ func TestProcesses(t *testing.T) {
 func TestLateWaits(t *testing.T) {
 	p := plain()
 	p.flow = waitForOne(1500 * time.Millisecond)
-	record(t, ofProcesses, p, func(w *world) {
+	record(t, ofProcesses, p, func(w *recordedCells) {
 		w.send("a process waits", w.cell("a").Flow, add(10))
 		w.step("its time ends in a slow handler, and the next handler comes too late", func() error {
 			if err := w.cell("a").Hint(w.ctx, w.script(pause(time.Second))); err != nil {

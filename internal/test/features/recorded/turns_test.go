@@ -29,7 +29,7 @@ func withDefault() program {
 }
 
 func TestLevels(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		for _, level := range []guarantee.Level{guarantee.AtMostOnce, guarantee.AtLeastOnce, guarantee.ExactlyOnce} {
 			ctx := cajun.WithLevel(w.ctx, level)
 			method := w.cell(fmt.Sprint("a", int(level))).Try
@@ -55,7 +55,7 @@ func TestLevels(t *testing.T) {
 
 // TestMissingActors shows which calls store the state that the constructor has made.
 func TestMissingActors(t *testing.T) {
-	record(t, exact, withDefault(), func(w *world) {
+	record(t, exact, withDefault(), func(w *recordedCells) {
 		w.do("b exists", "b", add(1))
 		w.do("c exists", "c", add(1))
 		w.call(w.ctx, "a read", w.cell("m1").Get)
@@ -86,7 +86,7 @@ func tolerate(f handler) handler {
 }
 
 // atomically is a step that runs f in each of the actors. It reads them if f is nil.
-func (w *world) atomically(name string, f handler, keys ...string) {
+func (w *recordedCells) atomically(name string, f handler, keys ...string) {
 	w.step(name, func() error {
 		return cajun.Atomically(w.ctx, w.Node(w.node), func(ctx context.Context) (err error) {
 			for i := 0; i < len(keys) && err == nil; i++ {
@@ -102,7 +102,7 @@ func (w *world) atomically(name string, f handler, keys ...string) {
 }
 
 func TestTransactions(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		w.do("three actors", "a", add(1), call("b", add(2), call("c", add(3))))
 		w.do("one actor twice, with rows", "a", call("b", add(1), put("x")), call("b", add(1), put("y")))
 		w.do("reads", "a", add(1), read("b"), read("c"))
@@ -128,7 +128,7 @@ func TestTransactions(t *testing.T) {
 func TestKeys(t *testing.T) {
 	p := plain()
 	p.sweeps = true
-	record(t, time.Second, p, func(w *world) {
+	record(t, time.Second, p, func(w *recordedCells) {
 		keyed := func(name, actor, key string, steps ...handler) {
 			w.call(cajun.WithIdempotencyKey(w.ctx, key), name, w.cell(actor).Do, steps...)
 		}
@@ -151,7 +151,7 @@ func TestKeys(t *testing.T) {
 func TestKeySweep(t *testing.T) {
 	p := plain()
 	p.sweeps = true
-	record(t, time.Minute, p, func(w *world) {
+	record(t, time.Minute, p, func(w *recordedCells) {
 		w.do("a state", "a", add(1))
 		w.step("many keys", func() (err error) {
 			for i := 0; i < 300 && err == nil; i++ {
@@ -175,7 +175,7 @@ func TestHooks(t *testing.T) {
 	timer := later(cajun.Timer{Name: "t", After: day})
 	p.onActivate = map[string]handler{"changes": add(10), "sets": timer, "both": all(add(10), timer), "joins": timer}
 	p.onPassivate = map[string]handler{"sends": tell("b", add(1)), "sets": all(add(1), later(cajun.Timer{Name: "u", After: day}))}
-	record(t, exact, p, func(w *world) {
+	record(t, exact, p, func(w *recordedCells) {
 		for _, key := range []string{"changes", "sets", "both"} {
 			w.call(w.ctx, "OnActivate of a new actor, for a read", w.cell(key).Get)
 			w.do("a handler", key, add(1))
@@ -194,7 +194,7 @@ func TestHooks(t *testing.T) {
 func TestDeletion(t *testing.T) {
 	p := plain()
 	p.flow = waitForOne(cajun.NoLimit)
-	record(t, ofProcesses, p, func(w *world) {
+	record(t, ofProcesses, p, func(w *recordedCells) {
 		fill := func(key string) {
 			w.do("a state, rows and a timer", key, add(5), put("x", "y"), later(cajun.Timer{Name: "t", After: day}))
 			w.send("a dead letter", w.cell(key).Tell, giveUp)
@@ -215,7 +215,7 @@ func TestDeletion(t *testing.T) {
 func TestLifetime(t *testing.T) {
 	p := withDefault()
 	p.ttl, p.onPassivate = 160*time.Second, map[string]handler{"hook": later(cajun.Timer{Name: "t", After: day})}
-	record(t, time.Second, p, func(w *world) {
+	record(t, time.Second, p, func(w *recordedCells) {
 		w.do("a state", "a", add(1))
 		w.wait("a pause", 40*time.Second)
 		w.call(w.ctx, "a read renews the ttl", w.cell("a").Get)
@@ -232,7 +232,7 @@ func TestLifetime(t *testing.T) {
 }
 
 func TestRemoval(t *testing.T) {
-	record(t, time.Minute, plain(), func(w *world) {
+	record(t, time.Minute, plain(), func(w *recordedCells) {
 		w.do("a state", "a", add(1))
 		w.do("a deletion", "a", remove)
 		w.jump("the last trace is removed", 2*day)
@@ -241,7 +241,7 @@ func TestRemoval(t *testing.T) {
 }
 
 func TestHistory(t *testing.T) {
-	record(t, exact, plain(), func(w *world) {
+	record(t, exact, plain(), func(w *recordedCells) {
 		const kind = promisesv1cajun.CellKind
 		request := func(steps ...handler) *promisesv1.Request {
 			return &promisesv1.Request{Plan: w.script(steps...).GetId()}
@@ -267,7 +267,7 @@ func TestHistory(t *testing.T) {
 func TestHistoryOfPassivation(t *testing.T) {
 	p := plain()
 	p.onPassivate = map[string]handler{"h": add(10)}
-	record(t, time.Minute, p, func(w *world) {
+	record(t, time.Minute, p, func(w *recordedCells) {
 		w.step("a handler and OnPassivate change the state", func() error {
 			return errOf(promisesv1cajun.NewCellPid(w.Node(0), "h").Do(w.ctx, &promisesv1.Request{Plan: w.script(add(1), leave).GetId()}))
 		})
@@ -277,7 +277,7 @@ func TestHistoryOfPassivation(t *testing.T) {
 func TestHistoryExpires(t *testing.T) {
 	p := plain()
 	p.ttl, p.onActivate = 3*day, map[string]handler{"h": add(10)}
-	record(t, time.Minute, p, func(w *world) {
+	record(t, time.Minute, p, func(w *recordedCells) {
 		w.step("OnActivate and a handler change the state", func() error {
 			return errOf(promisesv1cajun.NewCellPid(w.Node(0), "h").Do(w.ctx, &promisesv1.Request{Plan: w.script(add(1)).GetId()}))
 		})

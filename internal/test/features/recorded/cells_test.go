@@ -4,11 +4,9 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -21,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -30,10 +29,9 @@ const exact, ofProcesses = time.Microsecond, 250 * time.Millisecond
 
 var update = flag.Bool("update", false, "write the files in testdata")
 
-// world is a node in fake time, with the text of its commits.
-type world struct {
-	*cajuntest.Cluster
-	t     *testing.T
+// recordedCells is a node in fake time, with the text of its commits.
+type recordedCells struct {
+	*harness.World
 	ctx   context.Context
 	store *store
 	text  text
@@ -42,23 +40,21 @@ type world struct {
 	node     int
 	admin    adminv1connect.AdminServiceHandler
 	isRacing bool
-
-	mu      sync.Mutex
-	scripts []handler
+	scripts  harness.Scripts[handler]
 }
 
 // record runs a scenario, and compares its text with the file of the test. Times are rounded to precision. It must be more than twice
 // the sum of the random pauses in one step.
-func record(t *testing.T, precision time.Duration, p program, scenario func(*world)) {
+func record(t *testing.T, precision time.Duration, p program, scenario func(*recordedCells)) {
 	var got string
 	bubble.Test(t, func(t *testing.T) {
 		t.Cleanup(func() { time.Sleep(time.Hour) }) // the store and handlers may still sleep
-		w := &world{t: t, ctx: t.Context(), program: p, text: text{precision: precision, seen: map[string][]string{}}}
+		w := &recordedCells{ctx: t.Context(), program: p, text: text{precision: precision, seen: map[string][]string{}}}
 		memory := memstate.New()
 		w.store = &store{memory: memory, w: w}
-		w.Cluster = cajuntest.Start(t, 0, cajun.WithState(w.store.wrap(memory)), cajun.WithRowCache(1), cajun.WithProcessReplay(false),
-			cajun.WithLogger(slog.New(slog.DiscardHandler)),
-			extend.WithConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
+		cluster := cajuntest.Start(t, 0, cajun.WithState(w.store.wrap(memory)), cajun.WithRowCache(1), cajun.WithProcessReplay(false),
+			harness.Quiet(), extend.WithConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
+		w.World = &harness.World{TB: t, Cluster: cluster} // neutral options would change the text
 		w.start()
 		w.text.zero = w.Now().Truncate(time.Minute)
 		scenario(w)
@@ -95,34 +91,34 @@ func compare(t *testing.T, file, got string) {
 }
 
 // start starts a node with the present program.
-func (w *world) start() {
+func (w *recordedCells) start() {
 	w.node = w.Add(w.hosts(w.program))
 	w.admin = extend.Engine(w.Node(w.node)).Admin()
 	w.text.sessions = append(w.text.sessions, w.Node(w.node).ID(), fmt.Sprint("node", w.node))
 }
 
 // restart stops the node in order, and starts another one.
-func (w *world) restart() error {
+func (w *recordedCells) restart() error {
 	err := w.Node(w.node).Drain(w.ctx)
 	w.start()
 	return err
 }
 
-func (w *world) crash() error {
+func (w *recordedCells) crash() error {
 	w.Kill(w.node)
 	w.start()
 	return nil
 }
 
 // step runs f, and waits for the next round time, so that random pauses do not move the next step. It then adds the commits to the text.
-func (w *world) step(name string, f func() error) {
+func (w *recordedCells) step(name string, f func() error) {
 	unit := max(w.text.precision, time.Second)
 	if w.text.Len() == 0 {
 		w.sleepToMultiple(unit)
 	}
 	fmt.Fprintf(&w.text, "# %s %s", w.text.time(w.Now()), name)
 	if err := f(); err != nil {
-		w.t.Logf("%s: %v", name, err)
+		w.Logf("%s: %v", name, err)
 		fmt.Fprintf(&w.text, ": ERROR %v", connect.CodeOf(err))
 	}
 	w.text.WriteString("\n")
@@ -131,7 +127,7 @@ func (w *world) step(name string, f func() error) {
 	if w.isRacing {
 		var err error
 		if events, err = w.store.results(w.ctx, events); err != nil {
-			w.t.Fatal(err)
+			w.Fatal(err)
 		}
 	}
 	for _, e := range events {
@@ -143,51 +139,50 @@ func (w *world) step(name string, f func() error) {
 
 // racing makes the next step show only the result of its commits. It is for turns that follow each other without a pause, because the
 // scheduler decides which of them share a commit.
-func (w *world) racing() *world {
+func (w *recordedCells) racing() *recordedCells {
 	w.isRacing = true
 	return w
 }
 
 // sleepToMultiple ends just after a round time. Some stored times are rounded up. At the round time itself, the result would depend on
 // whether another goroutine has read the clock before.
-func (w *world) sleepToMultiple(unit time.Duration) {
+func (w *recordedCells) sleepToMultiple(unit time.Duration) {
 	now := w.Now()
 	time.Sleep(now.Round(unit).Add(unit + exact/10).Sub(now))
 }
 
-func (w *world) waiting(d time.Duration) func() error {
+func (w *recordedCells) waiting(d time.Duration) func() error {
 	return func() error { time.Sleep(d); return nil }
 }
 
 // wait is a step in which time passes.
-func (w *world) wait(name string, d time.Duration) { w.step(name, w.waiting(d)) }
+func (w *recordedCells) wait(name string, d time.Duration) { w.step(name, w.waiting(d)) }
 
 // jump is wait for hours and days.
-func (w *world) jump(name string, d time.Duration) {
+func (w *recordedCells) jump(name string, d time.Duration) {
 	w.step(name, func() error { w.Advance(d); return nil })
 }
 
-// script returns a request whose handler runs the steps.
-func (w *world) script(steps ...handler) script {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	w.scripts = append(w.scripts, all(steps...))
-	return &seamsv1.Script{Id: int64(len(w.scripts) - 1)}
+// script returns a request whose handler runs the steps. The files in testdata have its number, which counts from 0.
+func (w *recordedCells) script(steps ...handler) script {
+	return &seamsv1.Script{Id: w.scripts.Add(all(steps...)) - 1}
 }
 
-func (w *world) cell(key string) seamsv1cajun.CellPid {
+func (w *recordedCells) cell(key string) seamsv1cajun.CellPid {
 	return seamsv1cajun.NewCellPid(w.Node(w.node), key)
 }
 
 // call is a step with one call.
-func (w *world) call(ctx context.Context, name string, method func(context.Context, script) (*seamsv1.State, error), steps ...handler) {
+func (w *recordedCells) call(ctx context.Context, name string, method func(context.Context, script) (*seamsv1.State, error), steps ...handler) {
 	w.step(name, func() error { return errOf(method(ctx, w.script(steps...))) })
 }
 
 // do is a step with one call at EXACTLY_ONCE.
-func (w *world) do(name, key string, steps ...handler) { w.call(w.ctx, name, w.cell(key).Do, steps...) }
+func (w *recordedCells) do(name, key string, steps ...handler) {
+	w.call(w.ctx, name, w.cell(key).Do, steps...)
+}
 
 // send is a step with one one-way call.
-func (w *world) send(name string, method func(context.Context, script) error, steps ...handler) {
+func (w *recordedCells) send(name string, method func(context.Context, script) error, steps ...handler) {
 	w.step(name, func() error { return method(w.ctx, w.script(steps...)) })
 }

@@ -11,34 +11,32 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/cajuntest"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-// world is a cluster with the stage of its actors.
-type world struct {
-	*cajuntest.Cluster
+// probes is a cluster with the counters and echoes of probe.proto, and their stage.
+type probes struct {
+	*harness.World
 	*stage
-	t testing.TB
 }
 
-// newWorld starts a cluster whose nodes host both kinds.
-func newWorld(t testing.TB, nodes int, opts ...cajun.Option) *world {
+// startProbes starts a cluster whose nodes host both kinds.
+func startProbes(t testing.TB, nodes int, opts ...cajun.Option) *probes {
 	t.Helper()
 	s := newStage()
-	return &world{Cluster: neutral.Start(t, nodes, append([]cajun.Option{s.options()}, opts...)...), stage: s, t: t}
+	return &probes{World: harness.Start(t, nodes, s.options(), cajun.Options(opts...)), stage: s}
 }
 
 // now returns the cluster's time.
-func (w *world) now() time.Time {
+func (w *probes) now() time.Time {
 	latest := int64(0)
 	for i := range w.Size() {
 		latest = max(latest, engine.PartsOf(extend.Engine(w.Node(i))).Actors().Clock.Now())
@@ -48,47 +46,45 @@ func (w *world) now() time.Time {
 
 // skip moves the cluster's time forwards without waiting for the work that is due. The link of the test may lose all
 // replies, so that this work never ends.
-func (w *world) skip(d time.Duration) {
-	w.t.Helper()
+func (w *probes) skip(d time.Duration) {
+	w.Helper()
 	end := w.now().Add(d).UnixNano()
 	for i := range w.Size() {
 		actors := engine.PartsOf(extend.Engine(w.Node(i))).Actors()
-		if err := actors.Clock.AdvanceTo(w.t.Context(), end); err != nil {
-			w.t.Fatal(err)
-		}
+		w.Must(actors.Clock.AdvanceTo(w.TB.Context(), end))
 		actors.KeepUp()
 	}
-	during(time.Minute)
+	time.Sleep(time.Minute)
 }
 
 // echoOn returns an echo on node owner, which the test calls through node from. Different names return different
 // actors.
-func (w *world) echoOn(from, owner int, name string) probev1cajun.EchoPid {
-	w.t.Helper()
+func (w *probes) echoOn(from, owner int, name string) probev1cajun.EchoPid {
+	w.Helper()
 	return probev1cajun.NewEchoPid(w.Node(from), w.placed(owner, name, func(key string) (cajun.Target, error) {
 		pid := probev1cajun.NewEchoPid(w.Node(from), key)
-		_, err := pid.Echo(testContext(w.t), &probev1.EchoRequest{})
+		_, err := pid.Echo(testContext(w.TB), &probev1.EchoRequest{})
 		return pid, err
 	}))
 }
 
 // counterOn is like echoOn, but returns a counter.
-func (w *world) counterOn(from, owner int, name string) probev1cajun.CounterPid {
-	w.t.Helper()
+func (w *probes) counterOn(from, owner int, name string) probev1cajun.CounterPid {
+	w.Helper()
 	return probev1cajun.NewCounterPid(w.Node(from), w.placed(owner, name, func(key string) (cajun.Target, error) {
 		pid := probev1cajun.NewCounterPid(w.Node(from), key)
-		_, err := pid.Get(testContext(w.t), &probev1.GetRequest{})
+		_, err := pid.Get(testContext(w.TB), &probev1.GetRequest{})
 		return pid, err
 	}))
 }
 
-func (w *world) placed(owner int, name string, touch func(key string) (cajun.Target, error)) string {
-	w.t.Helper()
+func (w *probes) placed(owner int, name string, touch func(key string) (cajun.Target, error)) string {
+	w.Helper()
 	for k := range 200 {
 		key := fmt.Sprintf("%s-%d", name, k)
 		pid, err := touch(key)
 		if err != nil {
-			w.t.Fatalf("the call that places the actor %s failed: %v", key, err)
+			w.Fatalf("the call that places the actor %s failed: %v", key, err)
 		}
 		if w.Owner(pid) != owner {
 			continue
@@ -97,7 +93,7 @@ func (w *world) placed(owner int, name string, touch func(key string) (cajun.Tar
 			// The leader may still move the new shard to balance the nodes.
 			time.Sleep(balanceTime)
 			if _, err := touch(key); err != nil {
-				w.t.Fatalf("the call that places the actor %s failed: %v", key, err)
+				w.Fatalf("the call that places the actor %s failed: %v", key, err)
 			}
 			if w.Owner(pid) != owner {
 				continue
@@ -106,7 +102,7 @@ func (w *world) placed(owner int, name string, touch func(key string) (cajun.Tar
 		w.forget(key)
 		return key
 	}
-	w.t.Fatalf("found no key with the prefix %s on node %d", name, owner)
+	w.Fatalf("found no key with the prefix %s on node %d", name, owner)
 	return ""
 }
 
@@ -125,7 +121,7 @@ func (s *stage) forget(key string) {
 
 // sites runs a test twice: with an actor on the caller's node, and with an actor on another node. The caller uses
 // node 0.
-func (w *world) sites(t *testing.T, f func(t *testing.T, owner int)) {
+func (w *probes) sites(t *testing.T, f func(t *testing.T, owner int)) {
 	t.Run("local", func(t *testing.T) { f(t, 0) })
 	t.Run("remote", func(t *testing.T) { f(t, 1) })
 }
@@ -137,14 +133,14 @@ type turnstile struct {
 }
 
 // hold makes handlers with this script wait until the turnstile is released. They ignore their context.
-func (w *world) hold(name string) *turnstile {
+func (w *probes) hold(name string) *turnstile {
 	g := &turnstile{entered: make(chan struct{}, 1000), open: make(chan struct{})}
 	w.on(name, func(context.Context, *cajun.Self) error {
 		g.entered <- struct{}{}
 		<-g.open
 		return nil
 	})
-	w.t.Cleanup(g.release)
+	w.Cleanup(g.release)
 	return g
 }
 
@@ -279,12 +275,11 @@ func (e *tappedEndpoint) Send(ctx context.Context, to link.Peer, f link.Frame) e
 
 // fakeTime runs a test twice, each time in its own bubble with fake time. In the first run the actor is on the
 // caller's node (owner 0), in the second one on another node (owner 1). See ownersOf.
-func fakeTime(t *testing.T, nodes int, f func(t *testing.T, w *world, owner int), opts ...cajun.Option) {
+func fakeTime(t *testing.T, nodes int, f func(t *testing.T, w *probes, owner int), opts ...cajun.Option) {
 	t.Parallel()
 	for owner, name := range ownersOf(t) {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			bubble.Test(t, func(t *testing.T) { f(t, newWorld(t, nodes, opts...), owner) })
+			harness.FakeTime(t, func(t *testing.T) { f(t, startProbes(t, nodes, opts...), owner) })
 		})
 	}
 }
