@@ -1,4 +1,4 @@
-package cajun
+package cajun_test
 
 import (
 	"runtime"
@@ -6,12 +6,14 @@ import (
 	"weak"
 
 	"google.golang.org/protobuf/types/known/wrapperspb"
+
+	"github.com/cajun-go/cajun"
 )
 
 // TestSubscriberReleasesEvents: an event that was read does not stay in memory because of a
 // subscription.
 func TestSubscriberReleasesEvents(t *testing.T) {
-	var topic Topic[*wrapperspb.BytesValue]
+	var topic cajun.Topic[*wrapperspb.BytesValue]
 	subscription := topic.Subscribe(t.Context())
 	for range 10 {
 		if err := topic.Publish(t.Context(), wrapperspb.Bytes(make([]byte, 100))); err != nil {

@@ -5,5 +5,5 @@
 //   - hold: the steps of an import at the owner of an actor, and the hold that they leave
 //   - service: the node's side of BulkService, with checks, steps, calls, lists, releases and erasures
 //   - home: showing, exporting and deleting a home
-//   - rows: finding and deleting a person in the rows on PostgreSQL
+//   - rows: reading pages of rows, and finding and deleting a person in them
 package bulk

@@ -25,7 +25,7 @@ func TestConstantsShowValues(t *testing.T) {
 				for i, value := range spec.Values {
 					_, isElsewhere := value.(*ast.SelectorExpr)
 					if text := types.ExprString(value); isElsewhere && spec.Names[i].IsExported() && !strings.HasPrefix(text, "time.") {
-						t.Errorf("%s: %s = %s: write the value, and add both to TestConstants in internal/test/features/options", name, spec.Names[i], text)
+						t.Errorf("%s: %s = %s: write the value, and add both to TestConstants in internal/test/features/nodes", name, spec.Names[i], text)
 					}
 				}
 			}

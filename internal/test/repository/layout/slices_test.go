@@ -112,7 +112,7 @@ func TestSelectedTestsExist(t *testing.T) {
 	}
 	for _, pattern := range []string{".ci/gate", ".ci/functions", ".ci/slices/*"} {
 		for name, text := range scripts(t, pattern) {
-			for _, prefix := range regexp.MustCompile(`\bTest\w+`).FindAllString(text, -1) {
+			for _, prefix := range regexp.MustCompile(`\bTest[A-Z]\w*`).FindAllString(text, -1) {
 				if !slices.ContainsFunc(tests, func(test string) bool { return strings.HasPrefix(test, prefix) }) {
 					t.Errorf("%s selects %s, but the name of no test begins with that", name, prefix)
 				}

@@ -1,4 +1,4 @@
-package effect_test
+package turns
 
 import (
 	"cmp"
@@ -21,6 +21,7 @@ import (
 	"github.com/cajun-go/cajun/internal/effect"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1/labv1cajun"
@@ -31,10 +32,9 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// site is a cluster of three nodes that host the actors of a lab, and a fourth one that knows them only by their schemas.
-type site struct {
-	*testing.T
-	*cajuntest.Cluster
+// previewLab is a cluster of three nodes that host the actors of a lab, and a fourth one that knows them only by their schemas.
+type previewLab struct {
+	*harness.World
 	lab   *dryrun.Lab
 	store *countingStore
 }
@@ -61,10 +61,10 @@ func (s *countingStore) limits(limits state.Limits) state.Limits {
 }
 
 // inLab runs a test in fake time. Alice has 500 cents.
-func inLab(t *testing.T, scripts map[string]dryrun.Script, test func(*site)) {
+func inLab(t *testing.T, scripts map[string]dryrun.Script, test func(*previewLab)) {
 	bubble.Test(t, func(t *testing.T) {
-		s := &site{T: t, lab: &dryrun.Lab{Scripts: scripts}, store: new(countingStore)}
-		s.Cluster = cajuntest.Start(t, 0, cajun.WithState(s.store.wrap(memstate.New())))
+		s := &previewLab{lab: &dryrun.Lab{Scripts: scripts}, store: new(countingStore)}
+		s.World = &harness.World{TB: t, Cluster: cajuntest.Start(t, 0, cajun.WithState(s.store.wrap(memstate.New())))}
 		for range 3 {
 			s.Add(s.lab.Host())
 		}
@@ -76,11 +76,11 @@ func inLab(t *testing.T, scripts map[string]dryrun.Script, test func(*site)) {
 }
 
 // call describes a call, such as "Account/alice Pay {}", for a node.
-func (s *site) call(node int, line string) effect.Proposal {
+func (s *previewLab) call(node int, line string) effect.Proposal {
 	s.Helper()
 	words := strings.SplitN(line, " ", 3)
 	name, key, _ := strings.Cut(words[0], "/")
-	kind, err := extend.Engine(s.Node(node)).Kind(s.Context(), "lab.v1."+name)
+	kind, err := extend.Engine(s.Node(node)).Kind(s.TB.Context(), "lab.v1."+name)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -92,14 +92,14 @@ func (s *site) call(node int, line string) effect.Proposal {
 	return c
 }
 
-func (s *site) try(node int, line, approved string) (effect.TryResult, error) {
+func (s *previewLab) try(node int, line, approved string) (effect.TryResult, error) {
 	c := s.call(node, line)
 	c.Approved = approved
-	return engine.PartsOf(extend.Engine(s.Node(node))).Effects().Try(s.Context(), c)
+	return engine.PartsOf(extend.Engine(s.Node(node))).Effects().Try(s.TB.Context(), c)
 }
 
 // preview returns the effect of a call, and checks that nothing is stored.
-func (s *site) preview(line string) *cajun.Effect {
+func (s *previewLab) preview(line string) *cajun.Effect {
 	s.Helper()
 	before := s.store.commits.Load()
 	result, err := s.try(3, line, "")
@@ -111,7 +111,7 @@ func (s *site) preview(line string) *cajun.Effect {
 }
 
 // approve makes an approved call through another node than that of preview.
-func (s *site) approve(line, id string) effect.TryResult {
+func (s *previewLab) approve(line, id string) effect.TryResult {
 	s.Helper()
 	result, err := s.try(1, line, id)
 	if err != nil {
@@ -120,7 +120,7 @@ func (s *site) approve(line, id string) effect.TryResult {
 	return result
 }
 
-func (s *site) get(key string) *labv1.State { return dryrun.Get(s.T, s.Node(3), key) }
+func (s *previewLab) get(key string) *labv1.State { return dryrun.Get(s.TB, s.Node(3), key) }
 
 func run(script string) string { return `Account/alice Run {"name":"` + script + `"}` }
 
@@ -193,7 +193,7 @@ func TestEffects(t *testing.T) {
 		`Account/new Put {}`:                                                      "lab.v1.Account/new\n  sets the timer welcome in 1s: lab.v1.Account/new Tell" + hello,
 	} {
 		t.Run(line, func(t *testing.T) {
-			inLab(t, scripts(), func(s *site) {
+			inLab(t, scripts(), func(s *previewLab) {
 				textOf := func(e *cajun.Effect) string {
 					return regexp.MustCompile(`\(9\d{8}\)`).ReplaceAllString(e.GetText(), "(unix)")
 				}
@@ -211,7 +211,7 @@ func TestEffects(t *testing.T) {
 }
 
 func TestStatementsAndLaterWork(t *testing.T) {
-	inLab(t, scripts(), func(s *site) {
+	inLab(t, scripts(), func(s *previewLab) {
 		if got := s.preview(run("sql")).GetText(); !strings.HasSuffix(got, `runs "insert into t values ($1, $2, $3, $4)" with ["a", null, (hidden), (hidden)]`+"\n") {
 			s.Error(got)
 		}
@@ -226,7 +226,7 @@ func TestStatementsAndLaterWork(t *testing.T) {
 }
 
 // TestRefusals checks what nobody can undo. The handlers ignore the errors.
-func TestRefusals(t *testing.T) {
+func TestPreviewRefusals(t *testing.T) {
 	inLab(t, map[string]dryrun.Script{
 		"print": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			a.State.Cents++
@@ -242,7 +242,7 @@ func TestRefusals(t *testing.T) {
 			_, _ = a.Other("bob").Run(ctx, &labv1.Script{Name: inner})
 			return nil
 		},
-	}, func(s *site) {
+	}, func(s *previewLab) {
 		for _, line := range []string{run("print"), run("watch"), `Account/alice Watch {}`, `Account/alice Run {"name":"nested","text":"print"}`,
 			`Account/alice Run {"name":"nested","text":"watch"}`} {
 			if _, err := s.try(3, line, ""); !errors.Is(err, cajun.ErrNoPreview) || s.lab.Printed.Load() != 0 || s.get("alice").GetCents() != 500 {
@@ -261,12 +261,12 @@ func TestRefusals(t *testing.T) {
 }
 
 func TestApprovalBindsTheEffect(t *testing.T) {
-	inLab(t, scripts(), func(s *site) {
+	inLab(t, scripts(), func(s *previewLab) {
 		id := s.preview(pay).GetId()
 		other := s.call(0, pay)
 		other.Principal = "bob"
 		other.Approved = id
-		if result, err := engine.PartsOf(extend.Engine(s.Node(0))).Effects().Try(s.Context(), other); result.IsStored || err != nil {
+		if result, err := engine.PartsOf(extend.Engine(s.Node(0))).Effects().Try(s.TB.Context(), other); result.IsStored || err != nil {
 			s.Errorf("another principal has used the ID: %v", err)
 		}
 		for i := 0; i < len(id); i += 7 {
@@ -277,7 +277,7 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 		if s.approve(`Account/alice Pay {"to":"bob","cents":100,"pin":"1"}`, id).IsStored || s.preview(pay).GetId()[40:] == id[40:] {
 			s.Error("the ID works for another request, or is the same in another preview")
 		}
-		dryrun.Put(s.T, s.Node(0), "bob", 7)
+		dryrun.Put(s.TB, s.Node(0), "bob", 7)
 		again := s.approve(pay, id)
 		if again.IsStored || !strings.Contains(again.Effect.GetText(), "7 → 107") {
 			s.Fatalf("after a deposit: %+v", again)
@@ -286,8 +286,8 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 		if !s.approve(pay, again.Effect.GetId()).IsStored {
 			s.Error("the new ID does not work")
 		}
-		dryrun.Put(s.T, s.Node(0), "alice", 500)
-		dryrun.Put(s.T, s.Node(0), "bob", 0)
+		dryrun.Put(s.TB, s.Node(0), "alice", 500)
+		dryrun.Put(s.TB, s.Node(0), "bob", 0)
 		for _, used := range []string{id, again.Effect.GetId()} {
 			if !s.approve(pay, used).IsReplayed || s.get("alice").GetCents() != 500 {
 				s.Error("an approval works twice")
@@ -303,7 +303,7 @@ func TestApprovalBindsTheEffect(t *testing.T) {
 
 func TestHiddenValuesCount(t *testing.T) {
 	pin := "1"
-	inLab(t, map[string]dryrun.Script{"pin": func(_ context.Context, a *dryrun.Account, _ string) error { a.State.Pin = pin; return nil }}, func(s *site) {
+	inLab(t, map[string]dryrun.Script{"pin": func(_ context.Context, a *dryrun.Account, _ string) error { a.State.Pin = pin; return nil }}, func(s *previewLab) {
 		id := s.preview(run("pin")).GetId()
 		pin = "2"
 		if s.approve(run("pin"), id).IsStored {
@@ -336,7 +336,7 @@ func TestUnapprovable(t *testing.T) {
 			a.State.Pin, ids = call.ID, append(ids, call.ID)
 			return nil
 		},
-	}, func(s *site) {
+	}, func(s *previewLab) {
 		for script, want := range map[string]string{"random": "the field pin of lab.v1.Account differs in each attempt", "key": "the key of an actor",
 			"unknown": "does not know", "large": "more than 200 KiB"} {
 			if e := s.preview(run(script)); e.GetId() != "" || !strings.Contains(e.GetRefusal(), want) {
@@ -352,15 +352,15 @@ func TestUnapprovable(t *testing.T) {
 }
 
 func TestAtomicallyIf(t *testing.T) {
-	inLab(t, nil, func(s *site) {
+	inLab(t, nil, func(s *previewLab) {
 		pay := func(ctx context.Context) error {
 			_, err := labv1cajun.NewAccountPid(s.Node(0), "alice").Pay(ctx, &labv1.PayRequest{To: "bob", Cents: 100})
 			return err
 		}
-		shown, err := cajun.Preview(s.Context(), s.Node(0), "order 7", pay)
+		shown, err := cajun.Preview(s.TB.Context(), s.Node(0), "order 7", pay)
 		errChanged := errors.New("changed")
 		for _, want := range []error{nil, errChanged} {
-			got := cajun.AtomicallyIf(s.Context(), s.Node(0), "order 7", pay, func(e *cajun.Effect) error {
+			got := cajun.AtomicallyIf(s.TB.Context(), s.Node(0), "order 7", pay, func(e *cajun.Effect) error {
 				return map[bool]error{false: errChanged}[e.Id == shown.GetId()]
 			})
 			if err != nil || got != want || s.get("bob").GetCents() != 100 {
@@ -372,10 +372,10 @@ func TestAtomicallyIf(t *testing.T) {
 
 // TestCalledActorPublishes checks the events of a called actor that changes nothing.
 func TestCalledActorPublishes(t *testing.T) {
-	inLab(t, scripts(), func(s *site) {
+	inLab(t, scripts(), func(s *previewLab) {
 		bob := labv1cajun.NewAccountPid(s.Node(0), "bob")
 		publish := &labv1.Script{Name: "publish"}
-		ctx, cancel := context.WithTimeout(s.Context(), time.Minute)
+		ctx, cancel := context.WithTimeout(s.TB.Context(), time.Minute)
 		defer cancel()
 		events, err := bob.Watch(ctx, new(emptypb.Empty))
 		s.preview(`Account/bob Run {"name":"publish"}`)

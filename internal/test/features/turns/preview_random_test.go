@@ -1,4 +1,4 @@
-package effect_test
+package turns
 
 import (
 	"context"
@@ -24,7 +24,7 @@ import (
 	"github.com/cajun-go/cajun/runtime/engine"
 )
 
-const accounts = 6
+const labAccounts = 6
 
 // step is a random program, which its text describes: an ID, a seed and a depth. Each account that it changes logs the ID with its cents
 // before and after. So the logs are the history of all stored effects.
@@ -39,7 +39,7 @@ func step(ctx context.Context, a *dryrun.Account, text string) error {
 	a.State.Log = append(a.State.Log, fmt.Sprintf("%d: %d to %d", id, before, a.State.Cents))
 	for range r.IntN(3 - depth) {
 		next := &labv1.Script{Name: "step", Text: fmt.Sprint(id, " ", r.IntN(1e6), " ", depth+1)}
-		_, err := a.Other(fmt.Sprint(r.IntN(accounts))).Run(cajun.WithLevel(ctx, guarantee.Level(r.IntN(3)+1)), next)
+		_, err := a.Other(fmt.Sprint(r.IntN(labAccounts))).Run(cajun.WithLevel(ctx, guarantee.Level(r.IntN(3)+1)), next)
 		if err != nil && connect.CodeOf(err) != connect.CodeFailedPrecondition {
 			return err
 		}
@@ -68,7 +68,7 @@ func TestRandomPreviews(t *testing.T) {
 	}
 	for seed := range seed.Range(t, seeds) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			inLab(t, map[string]dryrun.Script{"step": step}, func(s *site) {
+			inLab(t, map[string]dryrun.Script{"step": step}, func(s *previewLab) {
 				h := &history{approved: make(map[string][][]string), stored: make(map[string]bool)}
 				s.Faults(link.Faults{Seed: seed, Delay: 3 * time.Millisecond, Duplicate: 0.02, Loss: 0.002})
 				var all sync.WaitGroup
@@ -95,10 +95,10 @@ func TestRandomPreviews(t *testing.T) {
 }
 
 // ask previews a call through any node, and approves half of the calls, up to three times.
-func (h *history) ask(s *site, r *rand.Rand, id string) {
-	c := s.call(3, fmt.Sprintf(`Account/%d Run {"name":"step","text":"%s %d 0"}`, r.IntN(accounts), id, r.IntN(1e6)))
+func (h *history) ask(s *previewLab, r *rand.Rand, id string) {
+	c := s.call(3, fmt.Sprintf(`Account/%d Run {"name":"step","text":"%s %d 0"}`, r.IntN(labAccounts), id, r.IntN(1e6)))
 	for range 1 + 3*r.IntN(2) {
-		result, err := engine.PartsOf(extend.Engine(s.Node(r.IntN(4)))).Effects().Try(s.Context(), c)
+		result, err := engine.PartsOf(extend.Engine(s.Node(r.IntN(4)))).Effects().Try(s.TB.Context(), c)
 		time.Sleep(time.Duration(r.IntN(60)) * time.Millisecond)
 		h.mu.Lock()
 		h.stored[id] = h.stored[id] || result.IsStored
@@ -117,9 +117,9 @@ func (h *history) ask(s *site, r *rand.Rand, id string) {
 	}
 }
 
-func (h *history) check(s *site) {
+func (h *history) check(s *previewLab) {
 	found := make(map[string][]string)
-	for key := range accounts {
+	for key := range labAccounts {
 		cents := int64(0)
 		state := s.get(fmt.Sprint(key))
 		for _, entry := range state.GetLog() {

@@ -1,4 +1,4 @@
-package effect_test
+package turns
 
 import (
 	"bytes"
@@ -19,6 +19,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/rowadmin"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/engine"
@@ -27,9 +28,9 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// rooms has a node that hosts rooms, and one that knows them only by their schema.
-type rooms struct {
-	*testing.T
+// previewedRooms has a node that hosts rooms, and one that knows them only by their schema.
+type previewedRooms struct {
+	*harness.World
 	rowadmin.Club
 	host, other *cajun.Node
 	// timeout replaces that of the method, unless it is 0.
@@ -46,11 +47,11 @@ func roomyStore(store state.Store) state.Store {
 	}})
 }
 
-// inRooms runs a test in fake time. The room "go" has 20 messages.
-func inRooms(t *testing.T, test func(*rooms)) {
+// inPreviewedRooms runs a test in fake time. The room "go" has 20 messages.
+func inPreviewedRooms(t *testing.T, test func(*previewedRooms)) {
 	bubble.Test(t, func(t *testing.T) {
-		s := &rooms{T: t}
 		c := cajuntest.Start(t, 0, cajun.WithState(roomyStore(memstate.New())))
+		s := &previewedRooms{World: &harness.World{TB: t, Cluster: c}}
 		s.host, s.other = c.Node(c.Add(s.Host())), c.Node(c.Add())
 		time.Sleep(1234567 * time.Microsecond)
 		s.Fill(t, s.host, "go", 20)
@@ -58,9 +59,9 @@ func inRooms(t *testing.T, test func(*rooms)) {
 	})
 }
 
-func (s *rooms) try(r *clubv1.RunRequest, approved string) effect.TryResult {
+func (s *previewedRooms) try(r *clubv1.RunRequest, approved string) effect.TryResult {
 	s.Helper()
-	kind, err := extend.Engine(s.other).Kind(s.Context(), clubv1cajun.RoomKind)
+	kind, err := extend.Engine(s.other).Kind(s.TB.Context(), clubv1cajun.RoomKind)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -73,7 +74,7 @@ func (s *rooms) try(r *clubv1.RunRequest, approved string) effect.TryResult {
 	if err := proto.Unmarshal(encoded, c.Request); err != nil {
 		s.Fatal(err)
 	}
-	result, err := engine.PartsOf(extend.Engine(s.other)).Effects().Try(s.Context(), c)
+	result, err := engine.PartsOf(extend.Engine(s.other)).Effects().Try(s.TB.Context(), c)
 	if err != nil {
 		s.Fatal(err)
 	}
@@ -97,7 +98,7 @@ func post(ctx context.Context, r *rowadmin.Room) error {
 }
 
 func TestRowsInPreviews(t *testing.T) {
-	inRooms(t, func(s *rooms) {
+	inPreviewedRooms(t, func(s *previewedRooms) {
 		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *rowadmin.Room) error {
 			return errors.Join(r.Written.Put(ctx, &clubv1.Written{Author: "ann", AtNumber: 300}, &clubv1.Written{Author: "b\x01", AtNumber: 1}),
 				r.Invitations.Put(ctx, &clubv1.Invitation{Team: "a", Mail: "secret"}), r.Reports.Put(ctx, text(1, "secret one")),
@@ -158,7 +159,7 @@ func TestRowsInPreviews(t *testing.T) {
 }
 
 func TestApprovalSurvivesAppends(t *testing.T) {
-	inRooms(t, func(s *rooms) {
+	inPreviewedRooms(t, func(s *previewedRooms) {
 		r := s.Request(post)
 		id := s.try(r, "").Effect.GetId()
 		for range 3 {
@@ -202,7 +203,7 @@ func TestOriginOfANumberDecides(t *testing.T) {
 			return nil
 		}, true},
 	} {
-		inRooms(t, func(s *rooms) {
+		inPreviewedRooms(t, func(s *previewedRooms) {
 			r := s.Request(func(ctx context.Context, r *rowadmin.Room) error {
 				m := text(0, "")
 				return errors.Join(r.Messages.Append(ctx, m), c.set(ctx, r, m.GetNumber()))
@@ -228,7 +229,7 @@ func TestOriginOfANumberDecides(t *testing.T) {
 
 // TestApprovalBindsRows changes one thing between the preview and the approval.
 func TestApprovalBindsRows(t *testing.T) {
-	inRooms(t, func(s *rooms) {
+	inPreviewedRooms(t, func(s *previewedRooms) {
 		s.Club.Run(s, s.host, "go", func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Invitations.Put(ctx, &clubv1.Invitation{Team: "a", Mail: "z"})
 		})
@@ -275,7 +276,7 @@ func TestApprovalBindsRows(t *testing.T) {
 
 // TestLimitFromRequest checks that a limit that the caller has named stays as it is.
 func TestLimitFromRequest(t *testing.T) {
-	inRooms(t, func(s *rooms) {
+	inPreviewedRooms(t, func(s *previewedRooms) {
 		r := s.Request(func(ctx context.Context, r *rowadmin.Room) error {
 			return errors.Join(r.Messages.UpTo(r.Argument).DeleteAll(ctx), r.Messages.Append(ctx, text(0, "")))
 		})
@@ -289,7 +290,7 @@ func TestLimitFromRequest(t *testing.T) {
 }
 
 func TestPreviewOfManyRows(t *testing.T) {
-	inRooms(t, func(s *rooms) {
+	inPreviewedRooms(t, func(s *previewedRooms) {
 		e := s.try(s.Request(func(ctx context.Context, r *rowadmin.Room) (err error) {
 			for i := 0; i < 20_000 && err == nil; i++ {
 				err = r.Messages.Append(ctx, new(clubv1.Message))
@@ -303,7 +304,7 @@ func TestPreviewOfManyRows(t *testing.T) {
 }
 
 func TestEachRunHasTheTimeout(t *testing.T) {
-	inRooms(t, func(s *rooms) {
+	inPreviewedRooms(t, func(s *previewedRooms) {
 		s.timeout = 3 * time.Second
 		e := s.try(s.Request(func(ctx context.Context, r *rowadmin.Room) error {
 			time.Sleep(2 * time.Second)
@@ -317,7 +318,7 @@ func TestEachRunHasTheTimeout(t *testing.T) {
 
 func TestAmountThatLooksLikeATimeIsBound(t *testing.T) {
 	for _, rise := range []int64{0, 7, 8} {
-		inRooms(t, func(s *rooms) {
+		inPreviewedRooms(t, func(s *previewedRooms) {
 			amount := time.Now().Unix() - 3600
 			r := s.Request(func(_ context.Context, r *rowadmin.Room) error { r.State.Cents = amount; return nil })
 			e := s.try(r, "").Effect

@@ -1,4 +1,4 @@
-package table_test
+package bulk_test
 
 import (
 	"context"
@@ -26,16 +26,17 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	clubv1 "github.com/cajun-go/cajun/internal/test/support/gen/club/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/club/v1/clubv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/rowadmin"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
-type request = adminv1.ReadRowsRequest
+type rowsRequest = adminv1.ReadRowsRequest
 
-// site has two nodes that host rooms. Its operator asks a third node, which has neither their code nor a state store.
-type site struct {
-	*testing.T
+// club has two nodes that host rooms. Its operator asks a third node, which has neither their code nor a state store.
+type club struct {
+	*harness.World
 	rowadmin.Club
 	node  *cajun.Node
 	hosts []*cajun.Node
@@ -44,10 +45,10 @@ type site struct {
 	store *memstate.Store
 }
 
-func inClub(t *testing.T, test func(*site)) {
+func inClub(t *testing.T, test func(*club)) {
 	bubble.Test(t, func(t *testing.T) {
-		s := &site{T: t, store: memstate.New()}
 		c := cajuntest.Start(t, 0, cajun.WithState(nil))
+		s := &club{World: &harness.World{TB: t, Cluster: c}, store: memstate.New()}
 		for range 2 {
 			s.hosts = append(s.hosts, c.Node(c.Add(s.Host(), cajun.WithState(s.store))))
 		}
@@ -57,15 +58,15 @@ func inClub(t *testing.T, test func(*site)) {
 	})
 }
 
-func (s *site) run(f rowadmin.Function) { s.Helper(); s.Club.Run(s, s.node, "go", f) }
+func (s *club) run(f rowadmin.Function) { s.Helper(); s.Club.Run(s, s.node, "go", f) }
 
-func (s *site) try(r *request) (*adminv1.ReadRowsResponse, error) {
+func (s *club) try(r *rowsRequest) (*adminv1.ReadRowsResponse, error) {
 	r.Kind = clubv1cajun.RoomKind
 	r.Key = "go"
-	return s.rows.ReadRows(s.Context(), r)
+	return s.rows.ReadRows(s.TB.Context(), r)
 }
 
-func (s *site) read(r *request) *adminv1.ReadRowsResponse {
+func (s *club) read(r *rowsRequest) *adminv1.ReadRowsResponse {
 	s.Helper()
 	reply, err := s.try(r)
 	if err != nil {
@@ -74,8 +75,8 @@ func (s *site) read(r *request) *adminv1.ReadRowsResponse {
 	return reply
 }
 
-// summary returns one column of a page, and marks for its tokens.
-func summary(page *adminv1.ReadRowsResponse, column int) string {
+// pageSummary returns one column of a page, and marks for its tokens.
+func pageSummary(page *adminv1.ReadRowsResponse, column int) string {
 	var words []string
 	if page.GetPreviousPageToken() != "" {
 		words = append(words, "<")
@@ -90,8 +91,8 @@ func summary(page *adminv1.ReadRowsResponse, column int) string {
 }
 
 func TestPagesInBothDirections(t *testing.T) {
-	inClub(t, func(s *site) {
-		if got := summary(s.read(&request{Collection: "messages"}), 0); got != "" {
+	inClub(t, func(s *club) {
+		if got := pageSummary(s.read(&rowsRequest{Collection: "messages"}), 0); got != "" {
 			s.Errorf("an actor that was never called has the rows %q", got)
 		}
 		s.Fill(s, s.node, "go", 608)
@@ -112,10 +113,10 @@ func TestPagesInBothDirections(t *testing.T) {
 			{[]string{"-5"}, false, "", []string{"1 2 3 >"}},
 			{[]string{fmt.Sprint(int64(math.MaxInt64))}, true, "", []string{"608 607 606 >"}},
 		} {
-			r := &request{Collection: "messages", From: c.from, Descending: c.descending, PageSize: 3}
+			r := &rowsRequest{Collection: "messages", From: c.from, Descending: c.descending, PageSize: 3}
 			for i, want := range c.pages {
 				page := s.read(r)
-				if got := summary(page, 0); got != want {
+				if got := pageSummary(page, 0); got != want {
 					s.Errorf("page %d from %v, descending %v: %q, want %q", i, c.from, c.descending, got, want)
 				}
 				r.PageToken = page.GetNextPageToken()
@@ -128,35 +129,35 @@ func TestPagesInBothDirections(t *testing.T) {
 }
 
 func TestPagesAreBounded(t *testing.T) {
-	inClub(t, func(s *site) {
+	inClub(t, func(s *club) {
 		for range 8 {
 			s.run(func(ctx context.Context, r *rowadmin.Room) error {
 				return r.Messages.Append(ctx, &clubv1.Message{Text: strings.Repeat("x", 250_000)})
 			})
 		}
 		s.Fill(s, s.node, "go", 1100)
-		page := s.read(&request{Collection: "messages", PageSize: 1000})
-		if got := summary(page, 0); got != "1 2 3 4 5 >" {
+		page := s.read(&rowsRequest{Collection: "messages", PageSize: 1000})
+		if got := pageSummary(page, 0); got != "1 2 3 4 5 >" {
 			s.Errorf("a page of large rows has %.100q", got)
 		}
-		if n := len(s.read(&request{Collection: "messages", From: []string{"9"}, PageSize: math.MaxUint32}).GetRows()); n != 1000 {
+		if n := len(s.read(&rowsRequest{Collection: "messages", From: []string{"9"}, PageSize: math.MaxUint32}).GetRows()); n != 1000 {
 			s.Errorf("the largest page has %d rows", n)
 		}
 	})
 }
 
 func TestKeysOfAllTypes(t *testing.T) {
-	inClub(t, func(s *site) {
+	inClub(t, func(s *club) {
 		at := timestamppb.New(time.Date(1969, 7, 20, 20, 17, 0, 5, time.UTC))
 		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Visits.Put(ctx, &clubv1.Visit{At: at, Seat: 6}, &clubv1.Visit{At: at, Seat: 8},
 				&clubv1.Visit{At: at, Seat: 7, Ticket: math.MaxUint64, IsGuest: true, Role: clubv1.Role_ROLE_ADMIN, Badge: []byte{0, 1, 2}})
 		})
-		cells := s.read(&request{Collection: "visits"}).GetRows()[1].GetCells()
+		cells := s.read(&rowsRequest{Collection: "visits"}).GetRows()[1].GetCells()
 		for n := 2; n <= len(cells); n++ {
-			up := s.read(&request{Collection: "visits", From: cells[:n]})
-			down := s.read(&request{Collection: "visits", From: cells[:n], Descending: true})
-			if got := summary(up, 1) + ", " + summary(down, 1); got != "< 7 8, < 7 6" {
+			up := s.read(&rowsRequest{Collection: "visits", From: cells[:n]})
+			down := s.read(&rowsRequest{Collection: "visits", From: cells[:n], Descending: true})
+			if got := pageSummary(up, 1) + ", " + pageSummary(down, 1); got != "< 7 8, < 7 6" {
 				s.Errorf("from %q: %s", cells[:n], got)
 			}
 		}
@@ -164,30 +165,30 @@ func TestKeysOfAllTypes(t *testing.T) {
 }
 
 func TestRefusedRequestsForRows(t *testing.T) {
-	inClub(t, func(s *site) {
+	inClub(t, func(s *club) {
 		for _, c := range []struct {
-			*request
+			*rowsRequest
 			code connect.Code
 			text string
 		}{
-			{&request{Collection: "massages"}, connect.CodeNotFound, "messages, written"},
-			{&request{Collection: "reports"}, connect.CodeFailedPrecondition, "debug_redact"},
-			{&request{Collection: "messages", From: []string{"x"}}, connect.CodeInvalidArgument, "no value of the field number"},
-			{&request{Collection: "messages", From: []string{"1", "2"}}, connect.CodeInvalidArgument, "has only 1"},
-			{&request{Collection: "written", From: []string{strings.Repeat("x", 600)}}, connect.CodeInvalidArgument, "at most 512"},
-			{&request{Collection: "invitations", From: []string{"a", "b"}}, connect.CodeInvalidArgument, "debug_redact"},
-			{&request{Collection: "messages", PageToken: "AAAA"}, connect.CodeInvalidArgument, "page token"},
-			{&request{Collection: "invitations", PageToken: base64.RawURLEncoding.EncodeToString([]byte("a\x00bu"))}, connect.CodeInvalidArgument, "page token"},
+			{&rowsRequest{Collection: "massages"}, connect.CodeNotFound, "messages, written"},
+			{&rowsRequest{Collection: "reports"}, connect.CodeFailedPrecondition, "debug_redact"},
+			{&rowsRequest{Collection: "messages", From: []string{"x"}}, connect.CodeInvalidArgument, "no value of the field number"},
+			{&rowsRequest{Collection: "messages", From: []string{"1", "2"}}, connect.CodeInvalidArgument, "has only 1"},
+			{&rowsRequest{Collection: "written", From: []string{strings.Repeat("x", 600)}}, connect.CodeInvalidArgument, "at most 512"},
+			{&rowsRequest{Collection: "invitations", From: []string{"a", "b"}}, connect.CodeInvalidArgument, "debug_redact"},
+			{&rowsRequest{Collection: "messages", PageToken: "AAAA"}, connect.CodeInvalidArgument, "page token"},
+			{&rowsRequest{Collection: "invitations", PageToken: base64.RawURLEncoding.EncodeToString([]byte("a\x00bu"))}, connect.CodeInvalidArgument, "page token"},
 		} {
-			if _, err := s.try(c.request); connect.CodeOf(err) != c.code || !strings.Contains(err.Error(), c.text) {
-				s.Errorf("%.100v: %v", c.request, err)
+			if _, err := s.try(c.rowsRequest); connect.CodeOf(err) != c.code || !strings.Contains(err.Error(), c.text) {
+				s.Errorf("%.100v: %v", c.rowsRequest, err)
 			}
 		}
 	})
 }
 
 func TestHiddenFieldsOfRows(t *testing.T) {
-	inClub(t, func(s *site) {
+	inClub(t, func(s *club) {
 		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return errors.Join(r.Messages.Append(ctx, &clubv1.Message{Address: "secret", Attachment: &clubv1.Attachment{Name: "cat", Token: "secret"}}),
 				r.Invitations.Put(ctx, &clubv1.Invitation{Team: "a", Mail: "secret", Role: 1},
@@ -195,23 +196,23 @@ func TestHiddenFieldsOfRows(t *testing.T) {
 		})
 		for format := range adminv1.ReadRowsRequest_Format_name {
 			for name, shown := range map[string]string{"messages": "cat", "invitations": "ROLE_ADMIN"} {
-				page := s.read(&request{Collection: name, Format: adminv1.ReadRowsRequest_Format(format)}).String()
+				page := s.read(&rowsRequest{Collection: name, Format: adminv1.ReadRowsRequest_Format(format)}).String()
 				if strings.Contains(page, "secret") || !strings.Contains(page, shown) {
 					s.Errorf("%s in the format %d: %s", name, format, page)
 				}
 			}
 		}
-		first := s.read(&request{Collection: "invitations", PageSize: 1}).GetNextPageToken()
-		second := s.read(&request{Collection: "invitations", PageSize: 1, PageToken: first})
+		first := s.read(&rowsRequest{Collection: "invitations", PageSize: 1}).GetNextPageToken()
+		second := s.read(&rowsRequest{Collection: "invitations", PageSize: 1, PageToken: first})
 		raw, _ := base64.RawURLEncoding.DecodeString(first)
-		if got := summary(second, 1); got != "< ROLE_ADMIN >" || strings.Contains(string(raw), "secret") || len(first) != len(second.GetNextPageToken()) {
+		if got := pageSummary(second, 1); got != "< ROLE_ADMIN >" || strings.Contains(string(raw), "secret") || len(first) != len(second.GetNextPageToken()) {
 			s.Errorf("the second page is %q, after the token %q", got, raw)
 		}
-		other := &request{Kind: clubv1cajun.RoomKind, Key: "mine", Collection: "invitations", PageToken: first}
-		if _, err := s.rows.ReadRows(s.Context(), other); connect.CodeOf(err) != connect.CodeInvalidArgument {
+		other := &rowsRequest{Kind: clubv1cajun.RoomKind, Key: "mine", Collection: "invitations", PageToken: first}
+		if _, err := s.rows.ReadRows(s.TB.Context(), other); connect.CodeOf(err) != connect.CodeInvalidArgument {
 			s.Errorf("another actor takes the token: %v", err)
 		}
-		actor, err := s.admin.GetActor(s.Context(), &adminv1.GetActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"})
+		actor, err := s.admin.GetActor(s.TB.Context(), &adminv1.GetActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"})
 		want := []*adminv1.Collection{
 			{Name: "messages", KeyFields: []string{"number"}, SearchableFields: 1, IsUsed: true, IsLog: true},
 			{Name: "written", KeyFields: []string{"author", "at_number"}, SearchableFields: 2},
@@ -225,16 +226,16 @@ func TestHiddenFieldsOfRows(t *testing.T) {
 }
 
 func TestRowsAsCSV(t *testing.T) {
-	inClub(t, func(s *site) {
+	inClub(t, func(s *club) {
 		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Written.Put(ctx, &clubv1.Written{Author: "=1+1", AtNumber: -4}, &clubv1.Written{Author: "a,\"b\"\n"})
 		})
-		first := s.read(&request{Collection: "written", PageSize: 1, Format: adminv1.ReadRowsRequest_FORMAT_CSV})
-		second := s.read(&request{Collection: "written", PageToken: first.GetNextPageToken(), Format: adminv1.ReadRowsRequest_FORMAT_CSV})
+		first := s.read(&rowsRequest{Collection: "written", PageSize: 1, Format: adminv1.ReadRowsRequest_FORMAT_CSV})
+		second := s.read(&rowsRequest{Collection: "written", PageToken: first.GetNextPageToken(), Format: adminv1.ReadRowsRequest_FORMAT_CSV})
 		if got := first.GetCsv() + second.GetCsv(); got != "author,at_number\n'=1+1,-4\n\"a,\"\"b\"\"\n\",0\n" {
 			s.Errorf("the pages are %q", got)
 		}
-		if got := s.read(&request{Collection: "written", Format: adminv1.ReadRowsRequest_FORMAT_EXACT_CSV}).GetCsv(); !strings.Contains(got, "\n=1+1,") {
+		if got := s.read(&rowsRequest{Collection: "written", Format: adminv1.ReadRowsRequest_FORMAT_EXACT_CSV}).GetCsv(); !strings.Contains(got, "\n=1+1,") {
 			s.Errorf("exact CSV is %q", got)
 		}
 	})
@@ -252,11 +253,11 @@ func TestDamagedRow(t *testing.T) {
 	c := table.Collection{Spec: spec, Types: protoregistry.GlobalTypes, Read: func(_ context.Context, q state.RowQuery) (state.RowPage, error) {
 		return state.RowPage{Rows: []state.Row{{Name: key, Value: []byte{0xff}}, {Name: key, Value: value}}}, nil
 	}}
-	page, err := c.Page(t.Context(), new(request), 10)
+	page, err := c.Page(t.Context(), new(rowsRequest), 10)
 	if rows := page.GetRows(); err != nil || len(rows) != 2 || rows[0].GetError() == "" || !slices.Equal(rows[0].GetCells(), rows[1].GetCells()) {
 		t.Errorf("the page is %v, error %v", page, err)
 	}
-	if _, err := c.Page(t.Context(), &request{Format: adminv1.ReadRowsRequest_FORMAT_CSV}, 10); connect.CodeOf(err) != connect.CodeDataLoss {
+	if _, err := c.Page(t.Context(), &rowsRequest{Format: adminv1.ReadRowsRequest_FORMAT_CSV}, 10); connect.CodeOf(err) != connect.CodeDataLoss {
 		t.Errorf("CSV has the error %v", err)
 	}
 }

@@ -1,4 +1,4 @@
-package table_test
+package bulk_test
 
 import (
 	"context"
@@ -18,8 +18,8 @@ import (
 )
 
 // readers returns what each reader of states knows of the rooms.
-func (s *site) readers() map[string]string {
-	ctx := s.Context()
+func (s *club) readers() map[string]string {
+	ctx := s.TB.Context()
 	seen := make(map[string]string)
 	add := func(reader string, err error, values ...any) {
 		if err != nil {
@@ -45,8 +45,8 @@ func (s *site) readers() map[string]string {
 	return seen
 }
 
-func (s *site) passivate() {
-	if _, err := s.admin.PassivateActor(s.Context(), &adminv1.PassivateActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"}); err != nil {
+func (s *club) passivate() {
+	if _, err := s.admin.PassivateActor(s.TB.Context(), &adminv1.PassivateActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"}); err != nil {
 		s.Fatal(err)
 	}
 	time.Sleep(time.Minute)
@@ -54,7 +54,7 @@ func (s *site) passivate() {
 
 // TestActorWithOnlyRows checks that all readers find an empty state, and nothing after an operator has deleted the actor.
 func TestActorWithOnlyRows(t *testing.T) {
-	inClub(t, func(s *site) {
+	inClub(t, func(s *club) {
 		s.Fill(s, s.node, "go", 600)
 		s.run(func(ctx context.Context, r *rowadmin.Room) error {
 			return r.Written.Put(ctx, &clubv1.Written{Author: "ann"})
@@ -63,13 +63,13 @@ func TestActorWithOnlyRows(t *testing.T) {
 		if got := fmt.Sprint(s.readers()); got != "map[actors:1 count:1 index:go0 list:go states:go0 table:[go,\"\",0,0\n]]" {
 			s.Errorf("the readers find %s", got)
 		}
-		if a, err := s.admin.GetActor(s.Context(), &adminv1.GetActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"}); a.GetStateJson() != "{}" {
+		if a, err := s.admin.GetActor(s.TB.Context(), &adminv1.GetActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"}); a.GetStateJson() != "{}" {
 			s.Errorf("the state is %q, error %v", a.GetStateJson(), err)
 		}
 		stored := func() (n int) {
 			id := state.Actor{Shard: state.Shard{Kind: clubv1cajun.RoomKind, Number: placement.ShardOf("go", 4)}, Key: "go"}
 			for _, number := range []uint64{1, 2} {
-				page, err := s.store.Rows(s.Context(), state.RowQuery{Actor: id, Collection: number << 32, Spans: []state.Span{state.AllKeys()}, Limit: 1000})
+				page, err := s.store.Rows(s.TB.Context(), state.RowQuery{Actor: id, Collection: number << 32, Spans: []state.Span{state.AllKeys()}, Limit: 1000})
 				n += len(page.Rows)
 				if err != nil {
 					s.Fatal(err)
@@ -78,8 +78,8 @@ func TestActorWithOnlyRows(t *testing.T) {
 			return n
 		}
 		before := stored()
-		deleted, err := s.admin.DeleteActor(s.Context(), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"})
-		if rows := s.read(&request{Collection: "messages"}).GetRows(); !deleted.GetFound() || len(rows) > 0 {
+		deleted, err := s.admin.DeleteActor(s.TB.Context(), &adminv1.DeleteActorRequest{Kind: clubv1cajun.RoomKind, Key: "go"})
+		if rows := s.read(&rowsRequest{Collection: "messages"}).GetRows(); !deleted.GetFound() || len(rows) > 0 {
 			s.Errorf("the deletion returns %v and %v, and leaves %d visible rows", deleted, err, len(rows))
 		}
 		time.Sleep(time.Minute) // the rows are removed in the background, which could load the passivated actor again
@@ -91,7 +91,7 @@ func TestActorWithOnlyRows(t *testing.T) {
 }
 
 func TestMetricsOfRows(t *testing.T) {
-	inClub(t, func(s *site) {
+	inClub(t, func(s *club) {
 		sum := func(name string) (sum float64) {
 			for _, node := range s.hosts {
 				var text strings.Builder

@@ -1,4 +1,4 @@
-package effect_test
+package turns
 
 import (
 	"context"
@@ -20,7 +20,7 @@ import (
 
 // TestPreviewWithoutStoreShowsOneMoment lets an actor give up its lock between the two reads of a preview.
 func TestPreviewWithoutStoreShowsOneMoment(t *testing.T) {
-	inLab(t, nil, func(s *site) {
+	inLab(t, nil, func(s *previewLab) {
 		client := s.Add(extend.WithConfig(func(c *engine.Config) error {
 			c.State = nil
 			c.ClientOnly = true
@@ -36,14 +36,14 @@ func TestPreviewWithoutStoreShowsOneMoment(t *testing.T) {
 		pay := sync.OnceValue(func() error {
 			s.Partition(client, s.Owner(alice))
 			defer s.Heal()
-			err := cajun.Atomically(s.Context(), s.Node(0), func(ctx context.Context) error {
+			err := cajun.Atomically(s.TB.Context(), s.Node(0), func(ctx context.Context) error {
 				_, err := labv1cajun.NewAccountPid(s.Node(0), "alice").Pay(cajun.WithLevel(ctx, cajun.ExactlyOnce), &labv1.PayRequest{To: "bob", Cents: 100})
 				return err
 			})
 			commits = s.store.commits.Load()
 			return err
 		})
-		ctx, cancel := context.WithTimeout(s.Context(), time.Minute)
+		ctx, cancel := context.WithTimeout(s.TB.Context(), time.Minute)
 		defer cancel()
 		_, err := cajun.Preview(ctx, s.Node(client), "sum", func(ctx context.Context) error {
 			a, errA := alice.Get(ctx, new(emptypb.Empty))
