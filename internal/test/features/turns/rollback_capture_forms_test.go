@@ -1,4 +1,4 @@
-package dispatch_test
+package turns
 
 import (
 	"context"
@@ -107,7 +107,7 @@ func TestCaptureQueue(t *testing.T) {
 		{dispatch.QueueOf(aroundPid{n}.Loose), ""},
 		{dispatch.QueueOf(queuesv1cajun.Worker(aroundPid{n}).Loose), ""},
 	} {
-		if got := c.got.Captured(); got != c.want {
+		if got := dispatch.CapturedBy(c.got); got != c.want {
 			t.Errorf("%d: got %q, want %q", i, got, c.want)
 		}
 	}
@@ -122,17 +122,17 @@ func TestCaptureRunsNoClosure(t *testing.T) {
 	dispatch.QueueOf(func(context.Context, *empty) error { t.Error("QueueOf has run a plain closure"); return nil })
 }
 
-// ownPid is a Pid type that a program has written.
-type ownPid workerPid
+// ownWorkerPid is a Pid type that a program has written.
+type ownWorkerPid workerPid
 
-func (p ownPid) plain(ctx context.Context, r *queuesv1.Job) error { return workerPid(p).Plain(ctx, r) }
+func (p ownWorkerPid) plain(ctx context.Context, r *queuesv1.Job) error { return workerPid(p).Plain(ctx, r) }
 
 func TestCaptureExpression(t *testing.T) {
-	if !dispatch.HasMethod(reflect.TypeFor[workerPid](), dispatch.CodeOf(workerPid.Plain)) {
+	if !dispatch.IsCapturedWithoutName(reflect.TypeFor[workerPid](), workerPid.Plain) {
 		t.Error("only its name tells the method of a generated Pid")
 	}
 	// Outside of a handler, SendAll fails after the capture.
-	err := cajun.SendAll(t.Context(), ownPid.plain, new(queuesv1.Job), cajun.Keys{"a"})
+	err := cajun.SendAll(t.Context(), ownWorkerPid.plain, new(queuesv1.Job), cajun.Keys{"a"})
 	if connect.CodeOf(err) != connect.CodeFailedPrecondition {
 		t.Errorf("an unexported method: %v", err)
 	}

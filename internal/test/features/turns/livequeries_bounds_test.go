@@ -1,4 +1,4 @@
-package dispatch_test
+package turns
 
 import (
 	"context"
@@ -62,7 +62,7 @@ func watchDraft(t *testing.T, from *cajun.Node, key string) (*dispatch.Reader, e
 func TestWatchesOfANodeAreBounded(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		host, _, _ := startDrafts(t)
-		readers, _ := dispatch.Of(extend.Engine(host)).WatchCounts()
+		readers, _ := dispatch.WatchCounts(dispatch.Of(extend.Engine(host)))
 		readers.Store(watchBound - 1)
 		for range 2 { // neither the end of a watch nor a refusal keeps a place
 			last, err := watchDraft(t, host, "a")
@@ -86,7 +86,7 @@ func TestFeedsAboveTheBoundOfQuestionsPoll(t *testing.T) {
 			synctest.Wait()
 			return reads.Load() - before
 		}
-		_, questions := dispatch.Of(extend.Engine(host)).WatchCounts()
+		_, questions := dispatch.WatchCounts(dispatch.Of(extend.Engine(host)))
 		const others = watchBound - 2 // a question counts for a moment after its answer, when the next one may already come
 		questions.Store(others)
 		r, err := watchDraft(t, client, "a")
