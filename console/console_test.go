@@ -1,3 +1,5 @@
+//go:build slow
+
 package console_test
 
 import (
@@ -21,7 +23,6 @@ import (
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
@@ -153,7 +154,6 @@ func TestPaths(t *testing.T) {
 
 // TestEventsOfLateNode checks that a node shows the changes from before its start, and each change once.
 func TestEventsOfLateNode(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	s := open(t)
 	left := func(r *adminv1.WatchEventsRequest, most int) (n int) {
@@ -187,7 +187,6 @@ func TestEventsOfLateNode(t *testing.T) {
 
 // TestEvents checks that a client sees a new member, and that the stream ends when the node stops.
 func TestEvents(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
 	t.Parallel()
 	s := open(t)
 	stream, err := s.client("", "").WatchEvents(t.Context(), new(adminv1.WatchEventsRequest))

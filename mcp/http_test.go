@@ -1,3 +1,5 @@
+//go:build slow
+
 package mcp_test
 
 import (
@@ -18,7 +20,6 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/gateway"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/mcp"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 )
@@ -94,7 +95,6 @@ func TestSessions(t *testing.T) {
 }
 
 func TestNoUserTakesAllSessions(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	h := gateway.NewHandler(start(t).Node(1), gateway.WithAuthorize(login), mcp.Serve())
 	var users, ids []string
 	begin := func(user string) {

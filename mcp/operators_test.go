@@ -1,3 +1,5 @@
+//go:build slow
+
 package mcp_test
 
 import (
@@ -12,7 +14,6 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/internal/approval/gen/v1/approvalv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/mcp"
 )
 
@@ -49,7 +50,6 @@ func (s *site) stored() (all string) {
 }
 
 func TestNoUserTakesAllApprovals(t *testing.T) {
-	thorough.Slow(t, "its simulation is long")
 	s := start(t, mcp.AskOperators())
 	script := &agent{site: s, user: "script"}
 	alice := &agent{site: s, user: "alice"}

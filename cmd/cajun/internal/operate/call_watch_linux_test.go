@@ -1,3 +1,5 @@
+//go:build slow
+
 package operate_test
 
 import (
@@ -21,7 +23,6 @@ import (
 	livev1 "github.com/cajun-go/cajun/internal/test/support/gen/live/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/live/v1/livev1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // watchedRoom has a text and a log.
@@ -160,7 +161,6 @@ func TestWatchPrintsResultsAndErrors(t *testing.T) {
 }
 
 func TestWatchSurvivesItsConsole(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
 	c := startRooms(t)
 	c.write("a")
 	log := begin(t, `call -w Room/go Messages {"after":0} -o json`)

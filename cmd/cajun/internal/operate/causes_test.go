@@ -1,3 +1,5 @@
+//go:build slow
+
 package operate_test
 
 import (
@@ -20,7 +22,6 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1/labv1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // awaitLines runs a command until its output has one line for each pattern, in this order.
@@ -51,7 +52,6 @@ func startNodes(t *testing.T, n int, scripts map[string]dryrun.Script) *framewor
 
 // TestCauseOfWaits blocks a counter. Actors wait for it through others, and one node has more of them than a reply.
 func TestCauseOfWaits(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
 	for nodes, callers := range map[int]int{3: 200, 1: 1100} {
 		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)

@@ -1,3 +1,5 @@
+//go:build slow
+
 package operate_test
 
 import (
@@ -24,7 +26,6 @@ import (
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/internal/testserver"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/state"
@@ -126,7 +127,6 @@ func (c processCluster) restart() {
 }
 
 func TestProcessesOfAKind(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	c := startProcesses(t, "waiting-1", "waiting-1", "waiting-1", "waiting-2", "failing-1", "dead-1", "dead-1", "ended-1", "ended-1")
 	for i := range 20 {
 		if _, err := auditv1cajun.NewAccountPid(c.Client(), fmt.Sprint("plain-", i)).Change(t.Context(), new(auditv1.Request)); err != nil {
@@ -186,7 +186,6 @@ func TestProcessesOfAKind(t *testing.T) {
 }
 
 func TestListSkipsUnreadableActor(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	c := startProcesses(t, "waiting-1", "waiting-2", "waiting-damaged", "waiting-3")
 	c.restart()
 	c.reads.isDamaged.Store(true)

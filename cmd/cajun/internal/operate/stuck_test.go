@@ -1,3 +1,5 @@
+//go:build slow
+
 package operate_test
 
 import (
@@ -9,11 +11,9 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1/labv1cajun"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestFreeStuckActor(t *testing.T) {
-	thorough.Slow(t, "it waits for a deadline in real time")
 	isLate := make(chan struct{})
 	node := startNodes(t, 1, map[string]dryrun.Script{"hang": func(turn context.Context, _ *dryrun.Account, _ string) error {
 		<-turn.Done()

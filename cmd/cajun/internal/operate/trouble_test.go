@@ -1,3 +1,5 @@
+//go:build slow
+
 package operate_test
 
 import (
@@ -17,7 +19,6 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/gen/cajun/admin/v1/adminv1connect"
 	"github.com/cajun-go/cajun/internal/test/support/adminfake"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // replies is an API with the replies of a test.
@@ -209,7 +210,6 @@ func (s screen) await(t *testing.T, text string) {
 
 // TestFollowing checks that a watch survives an error, and that commands end after an interrupt.
 func TestFollowing(t *testing.T) {
-	thorough.Slow(t, "it waits for seconds of real time")
 	restart := func(call int32) error {
 		if call == 2 {
 			return connect.Errorf(connect.CodeUnavailable, "restarting")

@@ -1,3 +1,5 @@
+//go:build slow
+
 package bulk_test
 
 import (
@@ -41,7 +43,6 @@ func TestExportImportExport(t *testing.T) {
 }
 
 func TestExportImportExportBetweenStores(t *testing.T) {
-	thorough.Slow(t, "it needs PostgreSQL and etcd")
 	client := startEtcd(t)
 	for s := range seed.Range(t, thorough.Rounds(1, 3)) {
 		etcd := func(name string) state.Store {

@@ -1,3 +1,5 @@
+//go:build slow
+
 package bulk_test
 
 import (
@@ -18,12 +20,10 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // TestLargeHomeExport exports actors that span several pages, while their nodes fail, and begins again after interruptions.
 func TestLargeHomeExport(t *testing.T) {
-	thorough.Slow(t, "it stores many rows")
 	const lines, dead = 1200, 300
 	harness.FakeTime(t, func(t *testing.T) {
 		w := startHomes(t, 3)

@@ -1,3 +1,5 @@
+//go:build slow
+
 package bulk_test
 
 import (
@@ -13,7 +15,6 @@ import (
 	"github.com/cajun-go/cajun/bulk"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 func TestLoadAndRepair(t *testing.T) {
@@ -44,7 +45,6 @@ func TestLoadAndRepair(t *testing.T) {
 }
 
 func TestImportOfALargeActor(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	onInvoices(t, func(w *invoices) {
 		w.apply(manyLines("key,number,text", "acme/1,%d,old", 6000), bulk.Options{Kind: invoiceKind, Rows: "lines"})
 		file := w.export(true)
@@ -94,7 +94,6 @@ func TestRestoreHoldsWork(t *testing.T) {
 }
 
 func TestCancelledRestoreReleases(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	onInvoices(t, func(w *invoices) {
 		w.Fill(w.TB, w.invoice("acme/1"))
 		w.run("acme/2", homeadmin.Add(7))

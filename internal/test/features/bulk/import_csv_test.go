@@ -1,3 +1,5 @@
+//go:build slow
+
 package bulk_test
 
 import (
@@ -18,7 +20,6 @@ import (
 	"github.com/cajun-go/cajun/internal/spec/column"
 	"github.com/cajun-go/cajun/internal/test/support/protosource"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 const allTypes = `syntax = "proto3"; import "google/protobuf/timestamp.proto"; import "google/protobuf/duration.proto";
@@ -111,7 +112,6 @@ func (s messageSampler) value(f protoreflect.FieldDescriptor, empty func() proto
 
 // TestCSVIsImportedUnchanged also checks that the import gives no other value without its flag.
 func TestCSVIsImportedUnchanged(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	state := dynamicpb.NewMessageType(protosource.Compile(t, allTypes).Messages().Get(0))
 	random := seed.For(t)
 	for round := range 300 {

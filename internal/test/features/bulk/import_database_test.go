@@ -1,3 +1,5 @@
+//go:build slow
+
 package bulk_test
 
 import (
@@ -17,7 +19,6 @@ import (
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -77,7 +78,6 @@ func TestRehearsalOnACopySkipsNothing(t *testing.T) {
 
 // Production has got a part of the file. The rest is tried on a copy first, which ends the import for this machine.
 func TestImportThatHasEndedOnACopyGoesOn(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	onInvoices(t, func(w *invoices) {
 		const actors = 2400 // more than are in flight
 		file := manyLines("key,function", fmt.Sprintf("acme/%%d,%d", w.Request(homeadmin.Add(1)).GetFunction()), actors)

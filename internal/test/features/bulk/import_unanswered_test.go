@@ -1,3 +1,5 @@
+//go:build slow
+
 package bulk_test
 
 import (
@@ -21,7 +23,6 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/promises/v1/promisesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
-	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
 // This file has the lines that fail without an answer of their actors. No idempotency key keeps such a failure.
@@ -211,7 +212,6 @@ func TestLineWaitsForRoomForItsProcess(t *testing.T) {
 
 // A line that no result lists must stay open, or else nobody would know that it is missing.
 func TestTooManyRefusalsStopTheImport(t *testing.T) {
-	thorough.Slow(t, "it takes a second or more")
 	onInvoices(t, func(w *invoices) {
 		const listed, more = 10_000, 3
 		refusals := w.refuseCalls()
