@@ -6,11 +6,12 @@
 //
 // Other commands show and change a running cluster, such as cajun status. See docs/cli.md.
 //
-// Add the tool to a module with this command:
+// Install it in the version that your go.mod requires:
 //
-//	go get -tool github.com/cajun-go/cajun/cmd/cajun
+//	go install github.com/cajun-go/cajun/cmd/cajun@$(go list -m -f '{{.Version}}' github.com/cajun-go/cajun)
 //
-// Then run it as `go tool cajun`, in the version that go.mod requires.
+// An existing project adds only protoc-gen-cajun to its go.mod: see docs/buf.md. A new project from cajun init
+// also has this command as a tool, and runs it as `go tool cajun`.
 package main
 
 import (

@@ -29,7 +29,7 @@ var trouble = regexp.MustCompile(`(?i)\b(warn|warning|error|hint)\b|go\.sum`)
 
 // TestBufPage does what a reader of buf.md does, in the Connect project of testdata, with the real buf. No command may
 // print a warning. After the block with the mark "postgres", the test runs the program on PostgreSQL. The nodes of the blocks with
-// the mark "nodes" run on etcd until the end.
+// the mark "nodes" run on etcd until the end. The block with the mark "cli" installs the command.
 func TestBufPage(t *testing.T) {
 	thorough.Only(t, "compiling a new program and its tools takes long")
 	f := connectProject(t)
@@ -47,6 +47,8 @@ func TestBufPage(t *testing.T) {
 		switch {
 		case b.mark == "nodes":
 			stops = append(stops, startNodes(t, f, b.text))
+		case b.mark == "cli":
+			installCommand(t, f, b.text)
 		case b.language == "sh":
 			printed = f.Run(b.text)
 			if trouble.MatchString(printed) {
@@ -64,6 +66,7 @@ func TestBufPage(t *testing.T) {
 
 		if b.mark == "postgres" {
 			checkRequirements(t, f, page)
+			checkWithoutCommand(t, f)
 			f.Set("DATABASE_URL", pgtest.New(t, "").Conn)
 			f.Run("go build -o shop .")
 			stop := startNodes(t, f, "./shop &")
@@ -123,6 +126,50 @@ func withOwnAddresses(t *testing.T, page string) (string, *strings.Replacer) {
 	}
 	addresses := strings.NewReplacer(pairs...)
 	return addresses.Replace(page), addresses
+}
+
+// installCommand runs the script that installs the command. It must install the version of go.mod, although the repository has
+// a newer one, and must not change the module.
+func installCommand(t *testing.T, f *usermodule.Folder, script string) {
+	f.Run(`url=$(git ls-remote --get-url https://github.com/cajun-go/cajun) && export GIT_DIR="${url#file://}"
+git update-ref refs/heads/main "$(git -c user.name=test -c user.email=test@example.com commit-tree -p main -m later 'main^{tree}')"`)
+
+	before := f.Run("cat go.mod go.sum")
+	if printed := f.Run(script); trouble.MatchString(printed) {
+		t.Errorf("the installation prints\n%s", printed)
+	}
+	if f.Run("cat go.mod go.sum") != before {
+		t.Errorf("the installation changes go.mod or go.sum:\n%s", f.Run("cat go.mod"))
+	}
+
+	required := strings.Fields(f.Run("go list -m github.com/cajun-go/cajun"))
+	built := f.Run(`go version -m "$GOBIN/cajun"`)
+	if !strings.Contains(built, "\tmod\t"+strings.Join(required, "\t")+"\t") {
+		t.Errorf("go.mod requires %s, but the command is\n%s", required, built)
+	}
+	if install, _, _ := strings.Cut(script, "\n"); !strings.Contains(read(t, "upgrading.md"), "\n"+install+"\n") {
+		t.Errorf("upgrading.md lacks the line %s", install)
+	}
+}
+
+// checkWithoutCommand checks that go.mod has none of the modules that only the command needs.
+func checkWithoutCommand(t *testing.T, f *usermodule.Folder) {
+	list := "go -C '" + usermodule.Checkout(t) + "' list -buildvcs=false -deps -f '{{with .Module}}{{.Path}}{{end}}' "
+	modules := func(packages string) []string {
+		return slices.Compact(slices.Sorted(strings.FieldsSeq(f.Run(list + packages + " 2>/dev/null"))))
+	}
+	needed := modules(". ./cajunpg ./console ./cmd/protoc-gen-cajun")
+	further := slices.DeleteFunc(modules("./cmd/cajun"), func(module string) bool { return slices.Contains(needed, module) })
+	if len(further) < 50 || len(further) > 60 {
+		t.Errorf(`the command needs %d further modules, and the page says "about 55"`, len(further))
+	}
+
+	gomod := strings.Fields(f.Run("cat go.mod"))
+	unwanted := append(further, "github.com/cajun-go/cajun/cmd/cajun")
+	found := slices.DeleteFunc(unwanted, func(name string) bool { return !slices.Contains(gomod, name) })
+	if len(found) > 0 {
+		t.Errorf("go.mod has the command or its dependencies: %s", found)
+	}
 }
 
 // checkRequirements checks the size of go.mod, and the versions that the page names.
