@@ -20,9 +20,9 @@ func newInit(version string) *cobra.Command {
 		Long: `Set up Cajun in the current directory, which must be your module root, or empty. In an empty
 directory, init also creates a Go module.
 
-Every project gets cajun/v1/options.proto, and the required modules and tools in go.mod. init
-also writes the buf configuration. If you already have one, it prints the required changes as
-a diff instead.
+Every project gets cajun/v1/options.proto, and the required modules and plugins in go.mod. Only
+a new project also gets this command as a tool. init writes the buf configuration, too. If you
+already have one, it prints the required changes as a diff instead.
 
 A new project also gets an example actor with a test and a main program, and AGENTS.md with
 rules for coding agents. A project that has Go files, proto files or a buf configuration gets

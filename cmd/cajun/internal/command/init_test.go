@@ -51,8 +51,11 @@ func TestInitInAnExistingModule(t *testing.T) {
 	if out := f.Run("cajun init"); !strings.HasPrefix(out, needed) {
 		t.Errorf("init without the example says\n%s", out)
 	}
+	if gomod := f.Run("cat go.mod"); strings.Contains(gomod, "etcd") || strings.Contains(gomod, "cmd/cajun") {
+		t.Errorf("go.mod is\n%s", gomod)
+	}
 	out := f.Run("cajun init --program cmd/counter")
-	if !strings.HasSuffix(out, "\nNext:\n  buf generate # without buf: go tool cajun generate\n  go test ./... && go run ./cmd/counter\n") {
+	if !strings.HasSuffix(out, "\nNext:\n  buf generate # without buf: cajun generate\n  go test ./... && go run ./cmd/counter\n") {
 		t.Errorf("init says\n%s", out)
 	}
 	if out := f.Run("cajun init --program cmd/counter"); strings.Contains(out, "wrote") {
@@ -118,12 +121,9 @@ func TestInitInAVendoredModule(t *testing.T) {
 	// Testing and running the program would only compile all vendored packages.
 	generate, _, _ := strings.Cut(next, "  go test")
 	generate = strings.Replace(generate, "buf generate # without buf: ", "", 1)
-	if !strings.Contains(generate, "go tool cajun ") {
+	if !strings.Contains(generate, "  cajun generate\n") {
 		t.Fatalf("init does not say how to generate the code:\n%s", next)
 	}
-	// Compiling the vendored tool takes minutes, so the test only checks that all its packages are there.
-	generate = strings.ReplaceAll(generate, "go tool cajun ",
-		"go list -deps github.com/cajun-go/cajun/cmd/cajun >deps && cajun ")
 	f.Run(generate + "test -f vendor/github.com/cajun-go/cajun/cajuntest/cluster.go")
 }
 

@@ -30,7 +30,7 @@ const (
 	counterProto = "counter/v1/counter.proto"
 	// agentsFile has the rules of the project for coding agents. One that exists is the user's own, and stays.
 	agentsFile = "AGENTS.md"
-	// commandTool is the package of this command.
+	// commandTool is the package of this command. Only a new project gets it as a tool, because it needs many modules.
 	commandTool = gocmd.Cajun + "/cmd/cajun"
 )
 
@@ -66,24 +66,32 @@ func newLayout(plan Plan, module gocmd.Module) (layout, error) {
 		l.Folder = false
 		l.Example = plan.Example
 		l.program = "cmd/counter"
-		if !module.HasTool(commandTool) {
-			l.Command = "cajun"
+	}
+	if l.Example {
+		l.program, err = programFolder(cmp.Or(plan.Program, l.program), l.Output)
+		if err != nil {
+			return layout{}, err
 		}
 	}
 
-	if !l.Example {
-		return l, nil
-	}
-	l.program, err = programFolder(cmp.Or(plan.Program, l.program), l.Output)
-	if err != nil {
-		return layout{}, err
-	}
-	if !plan.Example {
-		hasCode, err := l.hasOwnCode(plan.Dir)
+	isExisting := fit != nil
+	if !isExisting {
+		isExisting, err = l.hasOwnCode(plan.Dir)
 		if err != nil {
 			return layout{}, fmt.Errorf("cannot read the directory: %w", err)
 		}
-		l.Example = !hasCode
+	}
+	if !isExisting {
+		l.Tools = append(l.Tools, commandTool)
+		return l, nil
+	}
+
+	l.Example = plan.Example
+	if !module.HasTool(commandTool) {
+		l.Command = "cajun"
+	}
+	if fit == nil {
+		l.Generate = l.Command + " generate"
 	}
 	return l, nil
 }
@@ -125,7 +133,7 @@ func standardLayout(module, store string) layout {
 			OptionsImport: cajunproto.OptionsPath,
 			GoPackage:     path.Join(module, "gen", path.Dir(counterProto)),
 			Output:        "gen",
-			Tools:         []string{commandTool, gocmd.Cajun + "/cmd/protoc-gen-cajun", "google.golang.org/protobuf/cmd/protoc-gen-go"},
+			Tools:         []string{gocmd.Cajun + "/cmd/protoc-gen-cajun", "google.golang.org/protobuf/cmd/protoc-gen-go"},
 			Generate:      "go tool cajun generate",
 		},
 		Module: module, Command: "go tool cajun", Folder: true, Example: true, program: ".", store: store,

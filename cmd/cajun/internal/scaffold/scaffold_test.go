@@ -143,6 +143,54 @@ func TestFilesBesideBufSettings(t *testing.T) {
 	}
 }
 
+// TestOnlyNewProjectsGetTheCommand checks that init does not add the command to the go.mod of an existing project, and that its files
+// say "go tool cajun" only where that works.
+func TestOnlyNewProjectsGetTheCommand(t *testing.T) {
+	const withTool = gomod + "\ntool " + commandTool + "\n"
+	for name, tt := range map[string]struct {
+		there        map[string]string
+		adds, isTool bool
+	}{
+		"no code":           {map[string]string{"go.mod": gomod}, true, true},
+		"code":              {map[string]string{"go.mod": gomod, "own.go": "package own"}, false, false},
+		"code and the tool": {map[string]string{"go.mod": withTool, "own.go": "package own"}, false, true},
+		"buf":               {map[string]string{"go.mod": gomod, "buf.yaml": "version: v2\n"}, false, false},
+		"buf and the tool":  {map[string]string{"go.mod": withTool, "buf.yaml": "version: v2\n"}, false, true},
+	} {
+		dir := t.TempDir()
+		put(t, dir, tt.there)
+		module, err := gocmd.Read(t.Context(), dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, plan := range []Plan{
+			{Dir: dir, Store: Postgres},
+			{Dir: dir, Store: Postgres, Example: true, Program: "cmd/counter"},
+			{Dir: dir, Store: Etcd, Example: true, Program: "cmd/counter"},
+		} {
+			l, err := newLayout(plan, module)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if slices.Contains(l.Tools, commandTool) != tt.adds {
+				t.Errorf("with %s and %+v, init adds the tools %s", name, plan, l.Tools)
+			}
+
+			files, err := l.files(dir)
+			if err != nil {
+				t.Fatal(err)
+			}
+			text := l.Command + " "
+			for _, f := range files {
+				text += string(f.content)
+			}
+			if says := strings.Contains(text, "go tool cajun "); says != tt.isTool {
+				t.Errorf("with %s and %+v, init says go tool cajun: %t", name, plan, says)
+			}
+		}
+	}
+}
+
 // TestOnlyNewProjectsGetTheExample lists the files of init without flags.
 func TestOnlyNewProjectsGetTheExample(t *testing.T) {
 	const (
