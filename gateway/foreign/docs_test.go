@@ -15,6 +15,7 @@ import (
 	greeterv1 "github.com/cajun-go/cajun/examples/gen/greeter/v1"
 	"github.com/cajun-go/cajun/examples/gen/greeter/v1/greeterv1cajun"
 	"github.com/cajun-go/cajun/gateway"
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // greeter implements the actor from the examples in docs/gateway.md.
@@ -85,7 +86,7 @@ func documented(t *testing.T) (address string, greet func()) {
 // TestDocumentedCommands runs the commands of docs/gateway.md and docs/http.md.
 func TestDocumentedCommands(t *testing.T) {
 	bin := t.TempDir()
-	for name, path := range map[string]string{"curl": program(t, "curl"), "grpcurl": tool(t, "grpcurl"), "buf": tool(t, "buf")} {
+	for name, path := range map[string]string{"curl": program(t, "curl"), "grpcurl": tool(t, "grpcurl"), "buf": usermodule.Buf(t)} {
 		if err := os.Symlink(path, filepath.Join(bin, name)); err != nil {
 			t.Fatal(err)
 		}

@@ -7,6 +7,8 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+
+	"github.com/cajun-go/cajun/internal/test/support/usermodule"
 )
 
 // wantAll checks that a text contains all of these words.
@@ -87,7 +89,7 @@ func TestGrpcurl(t *testing.T) {
 
 // TestBufCurl uses reflection, and calls with each protocol.
 func TestBufCurl(t *testing.T) {
-	path := tool(t, "buf")
+	path := usermodule.Buf(t)
 	o := open(t)
 	o.eachGateway(t, func(t *testing.T, base string) {
 		wantAll(t, "list", output(t, path, "curl", "--http2-prior-knowledge", "--list-methods", base), "desk.v1.Desk/Add", "desk.v1.Desk/Watch")

@@ -17,7 +17,7 @@ func TestTestsHaveSeeds(t *testing.T) {
 		"bench",                                 // measures, and has no result that a seed could change
 		"deploy",                                // chooses free addresses, and pods as Kubernetes does
 		"internal/test/released/update/program", // draws the numbers of orders, which must differ among processes
-		"internal/test/repository/tutorial",     // chooses free ports
+		"internal/test/browser/tutorial",        // chooses free ports
 	}
 	for name, file := range sources(t, func(name string) bool {
 		isTest := strings.HasSuffix(name, "_test.go") || strings.HasSuffix(path.Dir(name), "test") || within(name, "internal/test")

@@ -77,18 +77,24 @@ func (f *Folder) WithPath(dir string) {
 	f.Set("PATH", dir+string(filepath.ListSeparator)+path)
 }
 
-// WithBuf adds the buf of tools/go.mod to the user's PATH. It comes from npm, so the test is skipped unless everything runs.
-func (f *Folder) WithBuf() {
-	f.t.Helper()
-	thorough.Only(f.t, "it needs npm for buf")
-	cmd := exec.Command(filepath.Join(Checkout(f.t), ".ci", "buf"), "-n")
-	var messages strings.Builder // with an empty cache, these list the downloads
+// Buf returns the path of the buf that tools/go.mod names. It comes from npm, so the test is skipped unless everything runs.
+func Buf(t testing.TB) string {
+	t.Helper()
+	thorough.Only(t, "it needs npm for buf")
+	cmd := exec.Command(filepath.Join(Checkout(t), ".ci", "buf"), "-n")
+	var messages strings.Builder
 	cmd.Stderr = &messages
 	out, err := cmd.Output()
-	binary := strings.TrimSpace(string(out))
-	if _, missing := os.Stat(binary); err != nil || missing != nil {
-		f.t.Fatalf("buf is not available (.ci/buf): %v\n%s%s", err, &messages, out)
+	if err != nil {
+		t.Fatalf(".ci/buf: %v\n%s%s", err, &messages, out)
 	}
+	return strings.TrimSpace(string(out))
+}
+
+// WithBuf adds [Buf] to the user's PATH.
+func (f *Folder) WithBuf() {
+	f.t.Helper()
+	binary := Buf(f.t)
 	bin := f.t.TempDir()
 	if err := os.Symlink(binary, filepath.Join(bin, "buf")); err != nil {
 		f.t.Fatal(err)
