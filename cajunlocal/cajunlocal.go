@@ -75,7 +75,7 @@ func RequireCopied(dir string) cajun.Option {
 	return cajun.WithStores(func(context.Context, string, *slog.Logger) (metadata.Store, state.Store, func() error, error) {
 		if etcdfolder.HasData(dir) && !etcdfolder.IsCopied(dir) {
 			return nil, nil, nil, fmt.Errorf("cajunlocal: the data directory %s has the actors of earlier starts, and this start would leave them "+
-				"behind: copy them to the new store with \"go tool cajun state copy --from %[1]s --to URL\", or move the directory away to "+
+				"behind: copy them to the new store with \"cajun state copy --from %[1]s --to URL\", or move the directory away to "+
 				"start without them", dir)
 		}
 		return nil, nil, nil, nil
