@@ -18,12 +18,12 @@ func TestRotation(t *testing.T) {
 	f.Write("cajuntest/test.go", "package cajuntest\nimport _ \""+module+"/node\"\n")
 	f.Write("node/node.go", "package node\n")
 	f.Write("node/node_test.go", "package node\n")
-	f.Write("docs/page.md", "")
+	f.Write("pages/first", "")
 	f.Write(".gitignore", "/runs\n/fails\n")
 	f.Write(".ci/passed", "")
-	f.Write(".ci/slices/manual", "# Folders: docs\necho manual >>runs\n")
+	f.Write(".ci/slices/manual", "# Folders: pages\necho manual >>runs\n")
 	f.Write(".ci/slices/race-a", "# Folders: engine\necho race-a >>runs\ntest ! -e fails\ntrue\n")
-	f.Write(".ci/slices/race-b", "# Folders: engine\n# Folders: docs\necho race-b >>runs\n")
+	f.Write(".ci/slices/race-b", "# Folders: engine\n# Folders: pages\necho race-b >>runs\n")
 	f.Run(`cp "$CHECKOUT/.ci/run" "$CHECKOUT/.ci/due" "$CHECKOUT/.ci/functions" .ci; git init -q`)
 	const commit = `commit() { git add -A && git -c user.name=test -c user.email=test@example.com commit -q -m change; }; : >runs; `
 
@@ -33,10 +33,10 @@ func TestRotation(t *testing.T) {
 		{script: ".ci/run due 30", runs: "manual"},
 		{script: `grep -x "manual $(git rev-parse --short=12 HEAD)" .ci/passed; commit; .ci/run due 30`},
 		{script: "echo // >>node/node_test.go; commit"},
-		{script: "echo text >>docs/page.md", due: "manual race-b"},
+		{script: "echo text >>pages/first", due: "manual race-b"},
 		{script: ".ci/run manual | grep 'does not note'", runs: "manual", due: "manual race-b"},
 		{script: "commit; .ci/run manual", runs: "manual", due: "race-b"},
-		{script: "echo // >>node/node.go; echo text >>docs/page.md; commit", due: "race-a race-b manual"},
+		{script: "echo // >>node/node.go; echo text >>pages/first; commit", due: "race-a race-b manual"},
 		{script: "touch fails; .ci/run due 30", refusal: "FAILED", runs: "race-a race-b manual", due: "race-a"},
 		{script: "rm fails; .ci/run due 30", runs: "race-a"},
 		{script: "touch fails; .ci/run race-a", refusal: "FAILED", runs: "race-a", due: "race-a"},
