@@ -48,7 +48,7 @@ func (g *game) BeginMove(ctx context.Context, _ *empty) (*empty, error) {
 		return &empty{}, cajun.Schedule(ctx, pid.EndMove, &empty{}, cajun.Timer{Name: "move", After: moveLimit})
 	}
 	g.timer = time.AfterFunc(moveLimit, func() {
-		if err := pid.EndMove(context.Background(), &empty{}); err != nil {
+		if err := pid.EndMove(g.self.Context(), &empty{}); err != nil {
 			g.self.Logger().Info("the move cannot be ended", "error", err)
 		}
 	})
