@@ -125,7 +125,9 @@ func TestCaptureRunsNoClosure(t *testing.T) {
 // ownWorkerPid is a Pid type that a program has written.
 type ownWorkerPid workerPid
 
-func (p ownWorkerPid) plain(ctx context.Context, r *queuesv1.Job) error { return workerPid(p).Plain(ctx, r) }
+func (p ownWorkerPid) plain(ctx context.Context, r *queuesv1.Job) error {
+	return workerPid(p).Plain(ctx, r)
+}
 
 func TestCaptureExpression(t *testing.T) {
 	if !dispatch.IsCapturedWithoutName(reflect.TypeFor[workerPid](), workerPid.Plain) {
