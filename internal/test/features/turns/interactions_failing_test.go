@@ -266,7 +266,9 @@ func TestShortFailureIsQuiet(t *testing.T) {
 	withCells(t, "", 1, func(w *cells) {
 		mended := time.Now().Add(10 * time.Second)
 		w.startFlow("a", func(p flow) error {
-			err := p.Step("flaky", asStep(func() error {
+			// The default pauses are random, and the last one could last until the warning is due.
+			soon := cajun.StepOptions{Retry: guarantee.RetryPolicy{MaxBackoff: time.Second}}
+			err := p.With(soon).Step("flaky", asStep(func() error {
 				if time.Now().Before(mended) {
 					return errPlanned
 				}
