@@ -14,6 +14,7 @@ import (
 	"go.opentelemetry.io/otel/sdk/metric/metricdata"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
 )
 
@@ -163,6 +164,7 @@ func TestRecorderOff(t *testing.T) {
 }
 
 func BenchmarkRecordedCall(b *testing.B) {
+	harness.UseDefaultCollector(b)
 	m := telemetry.New("n", nil).Kind("k").Method("m")
 	b.Run("at once", func(b *testing.B) {
 		b.ReportAllocs()

@@ -11,6 +11,7 @@ import (
 	"go.opentelemetry.io/otel/trace"
 	"go.opentelemetry.io/otel/trace/noop"
 
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
 )
 
@@ -32,6 +33,7 @@ func TestNoTracer(t *testing.T) {
 }
 
 func BenchmarkStartCall(b *testing.B) {
+	harness.UseDefaultCollector(b)
 	tracer := telemetry.NewTracer(sdk.NewTracerProvider(sdk.WithSampler(sdk.ParentBased(sdk.NeverSample()))), false)
 	unsampled := trace.NewSpanContext(trace.SpanContextConfig{TraceID: trace.TraceID{1}, SpanID: trace.SpanID{1}})
 	b.Run("unsampled parent", func(b *testing.B) {
@@ -101,6 +103,7 @@ func TestSpanAttributes(t *testing.T) {
 
 // BenchmarkInjectNothing measures what a call without a trace pays for the propagation.
 func BenchmarkInjectNothing(b *testing.B) {
+	harness.UseDefaultCollector(b)
 	tracer := telemetry.NewTracer(nil, false)
 	b.ReportAllocs()
 	for b.Loop() {

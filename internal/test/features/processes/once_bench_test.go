@@ -5,12 +5,14 @@ import (
 	"testing"
 
 	"github.com/cajun-go/cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
 // BenchmarkOnce times workflows with one step on one node with stores in memory. Each new workflow has a new actor.
 func BenchmarkOnce(b *testing.B) {
+	harness.UseDefaultCollector(b)
 	call := func(b *testing.B, o oncePid) error {
 		_, err := o.Quote(b.Context(), say("quick"))
 		return err

@@ -13,6 +13,7 @@ import (
 
 // BenchmarkBranches runs processes with one Step in each branch. The time of a branch must not grow with their number.
 func BenchmarkBranches(b *testing.B) {
+	harness.UseDefaultCollector(b)
 	for _, n := range []int{100, 1000, 9000} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
 			meta, store := memmeta.New(), memstate.New()

@@ -9,6 +9,7 @@ import (
 	"github.com/cajun-go/cajun"
 	auditv1 "github.com/cajun-go/cajun/internal/test/support/gen/audit/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/audit/v1/auditv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/auditlog"
 	"github.com/cajun-go/cajun/link/memlink"
 	"github.com/cajun-go/cajun/metadata/memmeta"
@@ -17,7 +18,7 @@ import (
 
 // BenchmarkHistory changes one number of a state, with and without a history. The store is in memory.
 func BenchmarkHistory(b *testing.B) {
-	useDefaultCollector(b)
+	harness.UseDefaultCollector(b)
 	meta := memmeta.New()
 	defer meta.Close()
 	node, err := cajun.Start(b.Context(), append(new(auditlog.Program).Host(), cajun.WithMetadata(meta), cajun.WithState(memstate.New()),

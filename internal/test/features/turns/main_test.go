@@ -2,7 +2,6 @@ package turns
 
 import (
 	"os"
-	"runtime/debug"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -20,12 +19,6 @@ import (
 // This file has what the tests of several features share.
 
 func TestMain(m *testing.M) { os.Exit(pgtest.Main(m)) }
-
-// useDefaultCollector runs a benchmark with Go's default GC percentage. TestMain raises it for the tests.
-func useDefaultCollector(b *testing.B) {
-	before := debug.SetGCPercent(100)
-	b.Cleanup(func() { debug.SetGCPercent(before) })
-}
 
 func errOf(_ any, err error) error { return err }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 const (
@@ -116,7 +117,7 @@ func TestKeepNeedsOnUndo(t *testing.T) {
 //
 // The constructor does almost nothing, so a program adds the time of its own constructor and hooks to each rollback with UNDO_RENEW.
 func BenchmarkBusyUndo(b *testing.B) {
-	useDefaultCollector(b)
+	harness.UseDefaultCollector(b)
 	const callers, calls = 32, 20
 	for _, entries := range []int{1, 100} {
 		for _, percent := range []int{0, 10, 100} {

@@ -173,7 +173,7 @@ func TestGrownStateIsLoggedOnce(t *testing.T) {
 
 // BenchmarkRead reads one number of a state with entries of about 100 bytes. The variant compared is what cajuntest does.
 func BenchmarkRead(b *testing.B) {
-	useDefaultCollector(b)
+	harness.UseDefaultCollector(b)
 	for _, size := range []int{100, 100_000, 700_000} {
 		for _, variant := range []string{"production", "compared"} {
 			b.Run(fmt.Sprintf("%dB/%s", size, variant), func(b *testing.B) {

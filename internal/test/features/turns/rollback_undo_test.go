@@ -473,7 +473,7 @@ func TestPanicLosesNoWrites(t *testing.T) {
 }
 
 func BenchmarkUndo(b *testing.B) {
-	useDefaultCollector(b)
+	harness.UseDefaultCollector(b)
 	for _, undo := range []cajunv1.Undo{undoRenew, undoKeep} {
 		for _, words := range []string{"x runs", "x fail"} {
 			b.Run(undo.String()+"/"+words, func(b *testing.B) {

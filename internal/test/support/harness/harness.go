@@ -5,6 +5,7 @@ package harness
 
 import (
 	"context"
+	"runtime/debug"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -92,4 +93,10 @@ func Until(t testing.TB, limit time.Duration, what string, holds func() bool) {
 		}
 		time.Sleep(max(2*time.Millisecond, waited/16))
 	}
+}
+
+// UseDefaultCollector runs a benchmark with Go's default GC percentage, which the TestMain of its package has raised.
+func UseDefaultCollector(b *testing.B) {
+	before := debug.SetGCPercent(100)
+	b.Cleanup(func() { debug.SetGCPercent(before) })
 }
