@@ -1,7 +1,7 @@
 //go:build slow && unix
 
 // Package update runs nodes of this version beside those of releases, and checks that an outdated one is refused. Each test has a subtest
-// with the name of the release that it needs. The gate runs only those of the newest release.
+// with the name of the release that it needs. The slice "releases-nodes" runs them.
 package update
 
 import (

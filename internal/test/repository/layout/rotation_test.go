@@ -47,6 +47,8 @@ func TestRotation(t *testing.T) {
 		// Bash counts on from the value that SECONDS has in its environment, so the minute is over after the first slice.
 		{script: "SECONDS=60 bash .ci/run due 1", runs: "race-a", due: "manual race-b"},
 		{script: "echo true >>.ci/slices/race-a", due: "manual race-b race-a"},
+		{script: "echo 'test ! -e fails || { touch generated; false; }' >>.ci/slices/manual; commit; .ci/run due 30", runs: "manual race-b race-a"},
+		{script: "touch fails; .ci/run manual", refusal: "FAILED", runs: "manual", due: "manual"},
 	} {
 		out, err := f.Try(commit + step.script)
 		if (err != nil) != (step.refusal != "") || !strings.Contains(out, step.refusal) {
