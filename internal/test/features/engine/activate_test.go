@@ -59,13 +59,13 @@ func TestCallsDuringFailedActivations(t *testing.T) {
 						if errors.Is(err, context.DeadlineExceeded) || errors.Is(err, context.Canceled) {
 							t.Errorf("the call returned a context error although its context has not ended: %v", err)
 						}
-						time.Sleep(time.Minute)
+						<-time.After(time.Minute)
 					}
 					if n := len(w.hooksOf(key(target))); n > 200 {
 						t.Errorf("the actor was activated %d times, want at most 200", n)
 					}
 					ill.Store(false)
-					time.Sleep(3 * time.Minute) // longer than a hanging hook and the longest pause
+					<-time.After(3 * time.Minute) // longer than a hanging hook and the longest pause
 					w.hasSum(t, target, 1)
 				})
 			})

@@ -95,7 +95,7 @@ func TestAdminNamesFailingMessages(t *testing.T) {
 		if err := cajun.Schedule(ctx, timer.NoteSlow, refused, cajun.Timer{Name: "t"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(5 * time.Millisecond)
+		<-time.After(5 * time.Millisecond)
 		for _, pid := range []probev1cajun.CounterPid{accepted, receiver, timer} {
 			m := failing()[key(pid)]
 			if m.GetMethod() != "NoteSlow" || m.GetCount() != 1 || int64(m.GetAttempts()) != runs[key(pid)].Load() ||

@@ -114,7 +114,7 @@ func TestAdminListsActors(t *testing.T) {
 			list := busy.GetActors()
 			return len(list) == 1 && list[0].GetKey() == key(stuck) && list[0].GetRunning() == "Add" && list[0].GetQueued() == 2
 		})
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		busy, err := admin.ListActors(ctx, &adminv1.ListActorsRequest{Busy: true})
 		if err != nil || len(busy.GetActors()) != 1 {
 			t.Fatalf("ListActors returned %v, error %v", busy, err)
@@ -144,7 +144,7 @@ func TestAdminListsStoredActors(t *testing.T) {
 		for i := range 30 {
 			touch(i, 1)
 		}
-		time.Sleep(time.Minute) // idle actors leave the memory
+		<-time.After(time.Minute) // idle actors leave the memory
 		for i := 20; i < 40; i++ {
 			touch(i, 1)
 		}

@@ -173,7 +173,7 @@ func TestAtomicallyKeepsUnstoredStateInside(t *testing.T) {
 						return err
 					})
 				})
-				time.Sleep(900 * time.Millisecond)
+				<-time.After(900 * time.Millisecond)
 				if len(change)+len(done)+len(told) > 0 {
 					t.Error("somebody has learned about the change before it was stored")
 				}
@@ -261,7 +261,7 @@ func TestBusyActorInAStorm(t *testing.T) {
 		own := rand.New(rand.NewPCG(rnd.Uint64(), 0))
 		clients.Go(func() { h.clients(s, own, drawBusy, 20*time.Millisecond, 10*time.Second) })
 		for range 8 {
-			time.Sleep(time.Duration(rnd.Int64N(int64(300 * time.Millisecond))))
+			<-time.After(time.Duration(rnd.Int64N(int64(300 * time.Millisecond))))
 			s.disturb(rnd)
 		}
 		clients.Wait()

@@ -25,7 +25,7 @@ func TestReadOfRefusedChange(t *testing.T) {
 		shop := w.counterOn(0, 0, "shop")
 		reader := w.counterOn(0, 0, "reader")
 		var seen []int64
-		w.on("hold", func(context.Context, *cajun.Self) error { time.Sleep(2 * commit); return nil })
+		w.on("hold", func(context.Context, *cajun.Self) error { <-time.After(2 * commit); return nil })
 		w.on("look", func(ctx context.Context, self *cajun.Self) error {
 			r, err := counterFrom(self, key(shop)).Get(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &probev1.GetRequest{Script: "hold"})
 			seen = append(seen, r.GetSum())
@@ -65,7 +65,7 @@ func TestMessageOfRefusedTransaction(t *testing.T) {
 			t.Error("the payment was stored, although the store is full")
 		}
 		store.full.Store(false)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		if n := w.runsOf(key(witness)); n != 0 {
 			t.Errorf("the message was handled %d times, and its transaction was not stored", n)
 		}
@@ -106,7 +106,7 @@ func TestMessageOfRepeatedTurn(t *testing.T) {
 		if runs != 2 {
 			t.Errorf("the turn ran %d times, want 2", runs)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, receiver, int64(len(scripts)))
 	})
 }
@@ -127,7 +127,7 @@ func TestMessageOfForgottenActor(t *testing.T) {
 		})
 		w.on("pay", func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, key(shop)).Add(ctx, &probev1.AddRequest{Amount: 1, Script: "sell"})
-			time.Sleep(2 * commit)
+			<-time.After(2 * commit)
 			store.full.Store(false)
 			return err
 		})
@@ -145,7 +145,7 @@ func TestMessageOfForgottenActor(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, witness, guarantee.MaxOutstanding)
 	})
 }

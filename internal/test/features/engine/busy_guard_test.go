@@ -60,14 +60,14 @@ func TestUnstoredStateStaysOnNode(t *testing.T) {
 				told := make(chan struct{}, 10)
 				w.on("listen", func(context.Context, *cajun.Self) error { told <- struct{}{}; return nil })
 				change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 7}) })
-				time.Sleep(100 * time.Millisecond) // the change is on its way to the store
+				<-time.After(100 * time.Millisecond) // the change is on its way to the store
 				answered := async(func() (*probev1.AddReply, error) {
 					if name == "root reads" { // a turn without changes
 						return root.Get(ctx, &probev1.GetRequest{Script: "call"})
 					}
 					return root.Add(ctx, &probev1.AddRequest{Script: "call"})
 				})
-				time.Sleep(500 * time.Millisecond)
+				<-time.After(500 * time.Millisecond)
 				if len(change) > 0 {
 					t.Fatal("the change was stored too early for this test")
 				}
@@ -123,7 +123,7 @@ func TestRefusedChangeOfBothWays(t *testing.T) {
 					} else if _, err := counterFrom(self, "agent").AddOnce(ctx, &probev1.AddRequest{Script: "undone"}); err == nil {
 						t.Error("the agent has returned no error")
 					}
-					time.Sleep(3 * commit)
+					<-time.After(3 * commit)
 					_, err := counterFrom(self, key(far)).AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "through"})
 					return err
 				})
@@ -173,7 +173,7 @@ func (s *lateStore) wrap(inner state.Store) state.Store {
 }
 
 func (s *lateStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
-	time.Sleep(time.Duration(s.pause.Load()))
+	<-time.After(time.Duration(s.pause.Load()))
 	return next(ctx, commits)
 }
 
@@ -189,7 +189,7 @@ func TestLateStorer(t *testing.T) {
 		w.chain("pay", step{shop, &probev1.AddRequest{Amount: 1}})
 		store.pause.Store(int64(3 * time.Second))
 		change := async(func() (*probev1.AddReply, error) { return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 10}) })
-		time.Sleep(100 * time.Millisecond) // the transaction waits for this commit, and then for its own
+		<-time.After(100 * time.Millisecond) // the transaction waits for this commit, and then for its own
 		if _, err := root.Add(ctx, &probev1.AddRequest{Amount: 1, Script: "pay"}); err != nil {
 			t.Error(err)
 		}
@@ -259,7 +259,7 @@ func (s *fickleStore) begin() { s.left.Store(2) }
 func (s *fickleStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	switch s.left.Add(-1) {
 	case 1:
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 	case 0:
 		return &state.ConflictError{Actor: state.Actor{Key: "another"}}
 	}
@@ -277,7 +277,7 @@ func TestRepeatOfAtomicallyBehindRefusal(t *testing.T) {
 		runs := 0
 		store.begin()
 		later := async(func() (*probev1.AddReply, error) {
-			time.Sleep(100 * time.Millisecond)
+			<-time.After(100 * time.Millisecond)
 			return shop.AddOnce(ctx, &probev1.AddRequest{Amount: 10})
 		})
 		err := cajun.Atomically(ctx, w.Node(0), func(ctx context.Context) error {
@@ -308,7 +308,7 @@ func TestBusyRootLetsOlderPass(t *testing.T) {
 			return err
 		}
 		w.on("book", func(ctx context.Context, self *cajun.Self) error {
-			time.Sleep(10 * time.Millisecond)
+			<-time.After(10 * time.Millisecond)
 			return book(ctx, self)
 		})
 		w.on("book slowly", func(ctx context.Context, self *cajun.Self) error {
@@ -326,7 +326,7 @@ func TestBusyRootLetsOlderPass(t *testing.T) {
 			if _, err := counterFrom(self, "first").AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
 			}
-			time.Sleep(50 * time.Millisecond)
+			<-time.After(50 * time.Millisecond)
 			began := time.Now()
 			err := book(ctx, self)
 			took = time.Since(began)
@@ -341,9 +341,9 @@ func TestBusyRootLetsOlderPass(t *testing.T) {
 			})
 		}
 		add(older, "book later")
-		time.Sleep(10 * time.Millisecond)
+		<-time.After(10 * time.Millisecond)
 		add(shop, "book")
-		time.Sleep(time.Millisecond) // the next calls are in the mailbox when this turn ends
+		<-time.After(time.Millisecond) // the next calls are in the mailbox when this turn ends
 		for range turns {
 			add(shop, "book slowly")
 		}

@@ -29,9 +29,9 @@ func (s *slowAlone) wrap(inner state.Store) state.Store {
 
 func (s *slowAlone) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	if key := s.key.Load(); key != nil && len(commits) == 1 && commits[0].Actor.Key == *key {
-		time.Sleep(30 * time.Millisecond)
+		<-time.After(30 * time.Millisecond)
 	}
-	time.Sleep(20 * time.Millisecond)
+	<-time.After(20 * time.Millisecond)
 	return next(ctx, commits)
 }
 
@@ -65,11 +65,11 @@ func TestBusyActorBesideUnstoredOne(t *testing.T) {
 				}
 				change(near, 100)
 				change(busy, 10)
-				time.Sleep(2 * time.Millisecond) // both changes are on their way to the store
+				<-time.After(2 * time.Millisecond) // both changes are on their way to the store
 				slow := key(near)
 				store.key.Store(&slow)
 				change(near, 1000)
-				time.Sleep(2 * time.Millisecond) // this one waits for the first, and then arrives after the transaction
+				<-time.After(2 * time.Millisecond) // this one waits for the first, and then arrives after the transaction
 				if _, err := root.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "pay"}); err != nil {
 					t.Error(err)
 				}

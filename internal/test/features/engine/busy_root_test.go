@@ -72,7 +72,7 @@ func TestBusyRootOfBusyActor(t *testing.T) {
 		// The later turns of both wait for these commits. That of the shop ends first, because the end of the root's commit
 		// interrupts a turn that still waits for the shop.
 		add(shop, "")
-		time.Sleep(time.Second / 2)
+		<-time.After(time.Second / 2)
 		add(root, "")
 		add(root, "book")
 		add(root, "pay")
@@ -99,7 +99,7 @@ func TestTwoRootsInOneCommit(t *testing.T) {
 		w.chain("lock", step{locked, one})
 		w.chain("merge", step{ledger, one}, step{first, one})
 		w.on("merge later", func(ctx context.Context, self *cajun.Self) error {
-			time.Sleep(time.Millisecond) // the next call arrives meanwhile
+			<-time.After(time.Millisecond) // the next call arrives meanwhile
 			return w.play(ctx, self, "merge")
 		})
 		began := time.Now()

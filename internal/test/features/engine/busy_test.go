@@ -98,7 +98,7 @@ func TestUnstoredStateStaysInside(t *testing.T) {
 		synctest.Wait() // the change is on its way to the store
 		look := async(func() (*probev1.AddReply, error) { return a.Get(ctx, &probev1.GetRequest{Script: "look"}) })
 		tell := async(func() (*probev1.AddReply, error) { return b.Add(ctx, &probev1.AddRequest{Script: "look and tell"}) })
-		time.Sleep(500 * time.Millisecond)
+		<-time.After(500 * time.Millisecond)
 		if got := receive(t, "the view of the handler", seen); got != 7 {
 			t.Errorf("the handler has seen %d, want 7", got)
 		}

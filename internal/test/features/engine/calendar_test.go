@@ -85,12 +85,12 @@ func TestCalendarAfterOutage(t *testing.T) {
 		start()
 		w.Kill(0)
 		w.Kill(1)
-		time.Sleep(3 * 24 * time.Hour)
+		<-time.After(3 * 24 * time.Hour)
 		before := len(w.calls())
 		w.Restart(0)
 		w.Restart(1)
 		start()
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		start()
 		calls := make(map[string]cajun.Call)
 		for _, c := range w.calls()[before:] {
@@ -188,7 +188,7 @@ func TestTimerWithoutItsZone(t *testing.T) {
 		store.unknown.Store(false)
 		w.Restart(1)
 		w.Kill(0)
-		time.Sleep(3 * time.Minute)
+		<-time.After(3 * time.Minute)
 		w.sumOf(t, counterFrom(w.Node(1), key(a)), 1)
 		if due, n := w.ticks(); n != 2 {
 			t.Errorf("the call stands for %d due times: %q", n, due)
@@ -245,7 +245,7 @@ func TestOverdueTimers(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, a, 3)
 		w.Advance(time.Hour)
 		w.sumOf(t, a, 4)
@@ -327,10 +327,10 @@ func TestChangedTimers(t *testing.T) {
 			t.Fatal(err)
 		}
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_RUN)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.sumOf(t, a, 1)
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_RESUME)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.sumOf(t, a, 2) // once for the due times during the pause
 		if names := paused(); names != "" {
 			t.Errorf("after the pause, the paused timers are %q", names)
@@ -343,7 +343,7 @@ func TestChangedTimers(t *testing.T) {
 		w.Advance(3 * day)
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_SKIP) // the missed calls
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_RESUME)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.sumOf(t, a, 2)
 		change("nightly", adminv1.TimerChange_TIMER_CHANGE_SKIP) // the next call
 		w.Advance(day)
@@ -381,7 +381,7 @@ func TestRunTimerBeforeACall(t *testing.T) {
 				Kind: probev1cajun.CounterKind, Key: key(a), Name: "nightly", Change: adminv1.TimerChange_TIMER_CHANGE_RUN})
 			ran <- err
 		}()
-		time.Sleep(5 * time.Millisecond) // the commit is on its way
+		<-time.After(5 * time.Millisecond) // the commit is on its way
 		w.sumOf(t, a, 1)
 		if err := <-ran; err != nil {
 			t.Fatal(err)

@@ -44,7 +44,7 @@ func TestEndlessChain(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
-					time.Sleep(time.Minute)
+					<-time.After(time.Minute)
 					dead := w.deadLetters(t)
 					if n := int(runs.Load()); n != round*chain+1 || len(dead) != 1 || !strings.Contains(dead[0].Reason, "use a timer") {
 						t.Fatalf("round %d: %d runs, and the dead letters are %+v", round, n, dead)

@@ -62,7 +62,7 @@ func withClient(t *testing.T, test func(t *testing.T, w *clientProbes)) {
 // outlastLease cuts the client off until its lease has expired. Resume ends that.
 func (w *clientProbes) outlastLease() {
 	w.Pause(w.machine)
-	time.Sleep(2 * member.DefaultTTL)
+	<-time.After(2 * member.DefaultTTL)
 }
 
 // revoke ends the session of the client at once.
@@ -126,7 +126,7 @@ func TestClientJoinsAgain(t *testing.T) {
 		}
 
 		w.Must(w.client.Drain(testContext(t)))
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		if members := w.Node(0).Cluster().Members; len(members) != 1 {
 			t.Errorf("after the client's drain, the members are %v", members)
 		}
@@ -144,7 +144,7 @@ func TestClientDoesNotRepeatAcrossSessions(t *testing.T) {
 
 		w.Lose(0, w.machine)
 		gate.release()
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.renewSession()
 		w.Heal()
 
@@ -218,7 +218,7 @@ func TestClientKeepsTheOrderOfItsMessages(t *testing.T) {
 		w.Must(w.counter.NoteSlow(ctx, &probev1.AddRequest{Script: "first"}))
 		w.renewSession()
 		w.Must(w.counter.NoteSlow(ctx, &probev1.AddRequest{Script: "second"}))
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 
 		mu.Lock()
 		defer mu.Unlock()

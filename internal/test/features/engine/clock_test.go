@@ -48,14 +48,14 @@ func TestKeysOutliveClockSteps(t *testing.T) {
 		expect("at first", 1)
 		step()
 		expect("after the step", 1)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		owner := w.Owner(a)
 		w.Crash(owner)
 		expect("after a restart of the owner", 1)
 		for i := range 3 {
 			w.Kill(i)
 		}
-		time.Sleep(time.Hour)
+		<-time.After(time.Hour)
 		for i := range 3 {
 			w.Restart(i)
 		}
@@ -75,17 +75,17 @@ func TestTimersOutliveClockSteps(t *testing.T) {
 			}
 		}
 		schedule("before")
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		step()
 		schedule("after")
-		time.Sleep(7*time.Minute + 30*time.Second)
+		<-time.After(7*time.Minute + 30*time.Second)
 		w.sumOf(t, a, 0)
-		time.Sleep(35 * time.Second)
+		<-time.After(35 * time.Second)
 		w.sumOf(t, a, 1)
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		w.sumOf(t, a, 2)
 		w.Kill(w.Owner(a))
-		time.Sleep(10 * time.Minute)
+		<-time.After(10 * time.Minute)
 		for i := range 3 {
 			if w.Node(i).Ready() == nil {
 				a = counterFrom(w.Node(i), key(a))
@@ -138,10 +138,10 @@ func TestOutage(t *testing.T) {
 			}
 			w.Kill(0)
 			w.Kill(1)
-			time.Sleep(twoDays)
+			<-time.After(twoDays)
 			w.Restart(0)
 			w.Restart(1)
-			time.Sleep(10 * time.Second)
+			<-time.After(10 * time.Second)
 			w.sumOf(t, counterFrom(w.Node(0), key(a)), 11)
 			if known {
 				add("after the outage", 12)
@@ -186,9 +186,9 @@ func TestTimersAfterSleep(t *testing.T) {
 		if err := cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "t", After: time.Hour}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(10 * time.Minute)
+		<-time.After(10 * time.Minute)
 		machine.slept.Add(int64(50 * time.Minute))
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 		if runs := w.runsOf(key(a)); runs != 1 { // a call would load the actor and could hide a missing timer
 			t.Errorf("the timer has called %d times, want 1", runs)
 		}

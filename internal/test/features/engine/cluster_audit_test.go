@@ -27,7 +27,7 @@ func (c *chains) audit(rnd *rand.Rand) {
 	c.clearDeadLetters(rnd, resent, true) // dead letters that may have had their effect can block later messages
 	c.waitUntilDone("messages and open turns", busy)
 	c.repeatKeyed()
-	time.Sleep(90 * time.Second) // longer than the longest delay of a timer without a period
+	<-time.After(90 * time.Second) // longer than the longest delay of a timer without a period
 	c.waitUntilDone("messages and open turns", busy)
 	c.checkRhythm()
 	c.waitUntilDone("timers", func(a state.Agenda) bool { return a.Due != 0 && !journal.IsUpkeep(a) })
@@ -38,7 +38,7 @@ func (c *chains) audit(rnd *rand.Rand) {
 		c.flood(sender) // only in some runs, because it takes as long as all other checks
 	}
 	c.waitUntilDone("the last messages", func(a state.Agenda) bool { return a != state.Agenda{} && !journal.IsUpkeep(a) })
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 	b := c.read()
 	for _, o := range c.odd {
 		c.t.Error(o)
@@ -78,7 +78,7 @@ func (c *chains) waitUntilDone(what string, open func(state.Agenda) bool) {
 		if len(left) == 0 {
 			return
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 	}
 	c.t.Errorf("%s are not done after 15 minutes: %q", what, left)
 	for _, key := range c.counters {
@@ -107,7 +107,7 @@ func (c *chains) checkRhythm() {
 		return all
 	}
 	before := count()
-	time.Sleep(span)
+	<-time.After(span)
 	after := count()
 	for id, p := range c.plans {
 		if p.Do != "every" {
@@ -175,7 +175,7 @@ func (c *chains) repeatKeyed() {
 			if err == nil || cajun.OutcomeOf(err) == guarantee.Answered {
 				break
 			}
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 		}
 		switch {
 		case err == nil:
@@ -230,7 +230,7 @@ func (c *chains) insist(try func() error) {
 	c.t.Helper()
 	err := try()
 	for n := 0; err != nil && n < 60; n++ {
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		err = try()
 	}
 	if err != nil {

@@ -205,9 +205,9 @@ func TestCallsOfEndedSessions(t *testing.T) {
 		wantSum(t, probev1cajun.NewCounterPid(first, "a"), 10, 1)
 		next := c.start(blind{c.meta, c.id}) // this node sees the session while it is a member
 		defer next.Close()
-		time.Sleep(balanceTime)
+		<-time.After(balanceTime)
 		c.leave()
-		time.Sleep(balanceTime)
+		<-time.After(balanceTime)
 		refused("after the session's end", c.call(first))
 		if got := c.rows(first); !slices.Contains(got, "c/"+c.id) {
 			t.Errorf("rows before the next commit: %q", got)
@@ -238,7 +238,7 @@ func TestCallersUnknownToTheOwner(t *testing.T) {
 		behind := late{c.meta, c.space.Members(), new(atomic.Bool)}
 		next := c.start(behind)
 		defer next.Close()
-		time.Sleep(balanceTime)
+		<-time.After(balanceTime)
 		behind.on.Store(true)
 		c.join()
 		defer c.spy.endpoint.Close()

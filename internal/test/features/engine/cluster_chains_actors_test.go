@@ -34,7 +34,7 @@ func (h *hand) isOutside() bool {
 func (h *hand) do(ctx context.Context, t task) error {
 	switch {
 	case t.Do == "wait":
-		time.Sleep(t.After)
+		<-time.After(t.After)
 		return nil
 	case t.isCall():
 		if t.Within > 0 {

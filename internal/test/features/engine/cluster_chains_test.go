@@ -208,7 +208,7 @@ type delayedTask struct {
 func (c *chains) call(caller string, tasks []delayedTask) {
 	sent := make(map[string]int64) // number of messages to each actor
 	for _, e := range tasks {
-		time.Sleep(e.pause)
+		<-time.After(e.pause)
 		n := c.node(e.through)
 		h := &hand{c: c, from: n, sender: caller + "/" + n.ID(), marks: map[string]int64{"to/" + e.To: sent[e.To]}}
 		ctx, cancel := context.WithTimeout(c.t.Context(), 20*time.Second)
@@ -253,7 +253,7 @@ func TestChainStorm(t *testing.T) {
 			callers.Go(func() { c.call(caller, tasks) })
 		}
 		for range 10 {
-			time.Sleep(time.Duration(rnd.Int64N(int64(4 * time.Second))))
+			<-time.After(time.Duration(rnd.Int64N(int64(4 * time.Second))))
 			c.disturb(rnd)
 		}
 		callers.Wait()

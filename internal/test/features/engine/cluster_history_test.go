@@ -65,7 +65,7 @@ func (h *history) clients(s *storm, rnd *rand.Rand, draw func(*rand.Rand, time.D
 		own := rand.New(rand.NewPCG(rnd.Uint64(), 0))
 		clients.Go(func() {
 			for range 12 {
-				time.Sleep(time.Duration(own.Int64N(int64(4 * pause))))
+				<-time.After(time.Duration(own.Int64N(int64(4 * pause))))
 				p := draw(own, pause)
 				ctx, cancel := context.WithTimeout(s.t.Context(), limit)
 				err := h.transact(ctx, s.node(client%(len(s.nodes)+1)-1), p)
@@ -127,7 +127,7 @@ func TestTransactionsInAStorm(t *testing.T) {
 		own := rand.New(rand.NewPCG(rnd.Uint64(), 0))
 		clients.Go(func() { h.clients(s, own, drawAny, 200*time.Millisecond, 10*time.Second) })
 		for range 8 {
-			time.Sleep(time.Duration(rnd.Int64N(int64(2 * time.Second))))
+			<-time.After(time.Duration(rnd.Int64N(int64(2 * time.Second))))
 			s.disturb(rnd)
 		}
 		clients.Wait()

@@ -65,7 +65,7 @@ func TestClusterPausedOwner(t *testing.T) {
 		runs := ran()
 
 		c.Pause(1)
-		time.Sleep(member.DefaultTTL)
+		<-time.After(member.DefaultTTL)
 		if err := paused.Ready(); !errors.Is(err, member.ErrSuspended) {
 			t.Fatalf("Ready returned %v after the lease had expired, want ErrSuspended", err)
 		}
@@ -78,7 +78,7 @@ func TestClusterPausedOwner(t *testing.T) {
 			_, err := localEcho.Echo(short(), &probev1.EchoRequest{Text: "x"})
 			return err
 		})
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 		select {
 		case r := <-results:
 			if r.err == nil {
@@ -99,7 +99,7 @@ func TestClusterPausedOwner(t *testing.T) {
 		if err := paused.Err(); !errors.Is(err, member.ErrLost) {
 			t.Errorf("the continued node ended with %v, want ErrLost", err)
 		}
-		time.Sleep(30 * time.Second) // longer than every deadline
+		<-time.After(30 * time.Second) // longer than every deadline
 		for range 3 {
 			if r := <-results; r.what == "the local call in the counter's handler" && r.err == nil {
 				t.Errorf("%s succeeded although another node owned the actor", r.what)
@@ -160,7 +160,7 @@ func TestClusterPartition(t *testing.T) {
 		if err := errors.Join(add(1, time.Second, guarantee.AtMostOnce), add(2, time.Second, guarantee.AtMostOnce)); err != nil {
 			t.Error("calls from nodes that reach the owner failed:", err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		after, _ := c.Node(2).Cluster().Owner(probev1cajun.NewCounterPid(c.Node(2), key))
 		if before != after || len(c.Node(2).Cluster().Members) != 3 {
 			t.Errorf("the actor moved from %+v to %+v", before, after)

@@ -149,7 +149,7 @@ func TestClusterWithABadLink(t *testing.T) {
 		m.run(rnd, []int{0, 0, 1, 1, 2, 2, 3, 3, 3, 3}, func() {
 			for range 4 {
 				m.Faults(faults.BadLink(rnd))
-				time.Sleep(2 * time.Second)
+				<-time.After(2 * time.Second)
 			}
 			m.Faults(link.Faults{})
 		})
@@ -174,7 +174,7 @@ func TestClusterCampaign(t *testing.T) {
 		m.run(rnd, []int{0, 1, 2, nodes, nodes}, func() {
 			for range 5 {
 				m.disturb(rnd, nodes)
-				time.Sleep(time.Duration(rnd.IntN(2000)) * time.Millisecond)
+				<-time.After(time.Duration(rnd.IntN(2000)) * time.Millisecond)
 			}
 		})
 		m.check()
@@ -199,7 +199,7 @@ func (m *model) disturb(rnd *rand.Rand, nodes int) {
 		m.Error("the drain failed:", err)
 	}
 	if f.Kind == faults.Pause {
-		time.Sleep(2 * time.Second) // a node that has lost its session notices it
+		<-time.After(2 * time.Second) // a node that has lost its session notices it
 		in.Revive()
 	}
 }

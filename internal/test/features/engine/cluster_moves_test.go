@@ -36,7 +36,7 @@ func TestTurnBeforeFailedDrainIsNotStored(t *testing.T) {
 			t.Fatal("Drain returned nil although a handler runs")
 		}
 		w.Kill(0)
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		wantSum(t, pid, 0, 0)
 		door.release()
 		if got := <-left; got.err == nil {
@@ -97,7 +97,7 @@ func TestNodeServesAgainAfterFailedDrain(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
 		w, down := failedDrain(t)
 		time.AfterFunc(9*time.Second, func() { down.Store(false) })
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		for i := range 10 {
 			if _, err := probev1cajun.NewEchoPid(w.Node(0), fmt.Sprint(i)).Echo(testContext(t), &probev1.EchoRequest{}); err != nil {
 				t.Fatal(err)
@@ -114,7 +114,7 @@ func TestDrainAfterFailedDrain(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			w, down := failedDrain(t)
 			down.Store(false)
-			time.Sleep(time.Duration(i) * 10 * time.Millisecond)
+			<-time.After(time.Duration(i) * 10 * time.Millisecond)
 			if err := w.Node(0).Drain(testContext(t)); err != nil {
 				t.Error(err)
 			}
@@ -134,7 +134,7 @@ func (s behind) Watch(ctx context.Context, prefix string, after int64) <-chan me
 	go func() {
 		defer close(out)
 		for b := range in {
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			select {
 			case out <- b:
 			case <-ctx.Done():
@@ -170,9 +170,9 @@ func TestRetriesToLaggingNodeHavePauses(t *testing.T) {
 		// The low weight keeps all shards at the first node.
 		next := start(behind{meta}, cajun.WithWeight(1e-9), stage.options())
 		defer next.Close()
-		time.Sleep(3 * time.Second)
+		<-time.After(3 * time.Second)
 		first.Close()
-		time.Sleep(50 * time.Millisecond) // the caller knows that the first node has left, and next does not
+		<-time.After(50 * time.Millisecond) // the caller knows that the first node has left, and next does not
 		requests := new(atomic.Int64)
 		wire.watch(func(from string, f link.Frame) bool {
 			if from == caller.ID() && f.Request != nil {

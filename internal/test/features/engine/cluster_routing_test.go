@@ -52,7 +52,7 @@ func (s *spy) ask(t *testing.T, to link.Peer, r link.Request) []link.Response {
 	if err := s.endpoint.Send(t.Context(), to, link.Frame{Request: &r}); err != nil {
 		t.Fatal(err)
 	}
-	time.Sleep(time.Second)
+	<-time.After(time.Second)
 	var got []link.Response
 	for len(s.responses) > 0 {
 		got = append(got, <-s.responses)
@@ -177,7 +177,7 @@ func TestClusterOfManyKinds(t *testing.T) {
 
 		// Only node 1 hosts kind 1.
 		c.Kill(1)
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 		err := call[1](client, "k0", time.Minute, guarantee.AtMostOnce)
 		wantOutcome(t, err, guarantee.NotExecuted, "no live node", "probe.v1.Kind1")
 		if err := call[4](client, "k0", time.Minute, guarantee.AtLeastOnce); err != nil {
@@ -185,7 +185,7 @@ func TestClusterOfManyKinds(t *testing.T) {
 		}
 		patient := make(chan error, 1)
 		go func() { patient <- call[1](client, "k0", 10*time.Minute, guarantee.AtLeastOnce) }()
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		c.Restart(1)
 		if err := <-patient; err != nil {
 			t.Error("the call did not succeed after the only host of its kind had restarted:", err)
@@ -210,17 +210,17 @@ func testMovesUnderLoad(t *testing.T, rnd *rand.Rand) {
 	m.actors = 60
 	var grow sync.Once
 	m.run(rnd, []int{0, 0, 2, 2, 2, 2, 2, 2}, func() {
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		for range 3 {
 			grow.Do(func() { m.Add(m.stage.options()) })
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			if err := m.Node(1).Drain(ctx); err != nil {
 				t.Error("the drain failed:", err)
 			}
 			cancel()
 			m.Restart(1)
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 		}
 	})
 	m.check()

@@ -133,14 +133,14 @@ func (s *storm) disturb(rnd *rand.Rand) {
 // calm ends all faults, and restarts the nodes that have lost their sessions.
 func (s *storm) calm() {
 	s.stores.SetTrouble(faults.Trouble{})
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 	for i := -1; i < len(s.nodes); i++ {
 		if n := s.node(i); faults.HasStopped(n) {
 			n.Close()
 			s.start(i)
 		}
 	}
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 }
 
 // bookings counts for each actor the calls that succeeded and the calls that failed. A failed call may have taken
@@ -183,7 +183,7 @@ func TestClusterStorm(t *testing.T) {
 			})
 		}
 		for range 25 {
-			time.Sleep(time.Duration(rnd.Int64N(int64(4 * time.Second))))
+			<-time.After(time.Duration(rnd.Int64N(int64(4 * time.Second))))
 			s.disturb(rnd)
 		}
 		close(over)

@@ -131,7 +131,7 @@ func (s *streams) follow(ctx context.Context, cancel func(), rnd *rand.Rand, act
 		left = rnd.IntN(200)
 	case 2:
 		if rnd.IntN(4) == 0 { // this stream is opened, but never read
-			time.Sleep(time.Duration(rnd.IntN(5000)) * time.Millisecond)
+			<-time.After(time.Duration(rnd.IntN(5000)) * time.Millisecond)
 			cancel()
 			return
 		}
@@ -166,7 +166,7 @@ func (s *streams) follow(ctx context.Context, cancel func(), rnd *rand.Rand, act
 			return
 		}
 		if patience > 0 {
-			time.Sleep(patience)
+			<-time.After(patience)
 		}
 	}
 	s.t.Errorf("%s: the stream ended without an error, but streams of this method never end", actor)
@@ -189,7 +189,7 @@ func (s *streams) end(actor, how string, err error) {
 func newStreams(t *testing.T, on *stage, nodes int, node func(i int) *cajun.Node) *streams {
 	on.on("fail", func(context.Context, *cajun.Self) error { return errRehearsed })
 	on.on("panic", func(context.Context, *cajun.Self) error { panic(errRehearsed) })
-	on.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(20 * time.Millisecond); return nil })
+	on.on("slow", func(context.Context, *cajun.Self) error { <-time.After(20 * time.Millisecond); return nil })
 	on.on("leave", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
 	return &streams{t: t, actors: 5, nodes: nodes, node: node,
 		known: make(map[string]int64), last: make(map[*struct{ actor string }]int64), ends: make(map[string]int)}
@@ -213,11 +213,11 @@ func (s *streams) run(rnd *rand.Rand, disturb, calm func()) {
 	close(stop)
 	writers.Wait()
 	calm()
-	time.Sleep(2 * time.Minute) // slow readers get the last event in this time
+	<-time.After(2 * time.Minute) // slow readers get the last event in this time
 	s.audit()
 	close(away)
 	readers.Wait()
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 	for i := range s.nodes {
 		n := s.node(i)
 		reading, feeding := dispatch.Of(extend.Engine(n)).Peers.Streams()
@@ -258,7 +258,7 @@ func TestStreamStorm(t *testing.T) {
 		s := newStreams(t, m.stage, nodes+1, m.Node)
 		s.run(rnd, func() {
 			for range 6 {
-				time.Sleep(time.Duration(rnd.IntN(2000)) * time.Millisecond)
+				<-time.After(time.Duration(rnd.IntN(2000)) * time.Millisecond)
 				m.disturb(rnd, nodes)
 			}
 		}, func() {})
@@ -281,7 +281,7 @@ func TestStreamStormOverBadStores(t *testing.T) {
 		m.stores.SetTrouble(faults.Storm())
 		s.run(rnd, func() {
 			for range 10 {
-				time.Sleep(time.Duration(rnd.Int64N(int64(4 * time.Second))))
+				<-time.After(time.Duration(rnd.Int64N(int64(4 * time.Second))))
 				m.disturb(rnd)
 			}
 		}, m.calm)

@@ -346,14 +346,14 @@ func TestNetworkFaults(t *testing.T) {
 							t.Fatal(err)
 						}
 					}
-					time.Sleep(balanceTime)
+					<-time.After(balanceTime)
 					c.fault(w, n)
 					var all sync.WaitGroup
 					var mu sync.Mutex
 					longest := time.Duration(0)
 					for key := range actors {
 						all.Go(func() {
-							for end := time.Now().Add(15 * time.Second); time.Now().Before(end); time.Sleep(100 * time.Millisecond) {
+							for end := time.Now().Add(15 * time.Second); time.Now().Before(end); <-time.After(100 * time.Millisecond) {
 								began := time.Now()
 								if err := call(key); err != nil {
 									t.Errorf("the call of key %d failed after %v: %v", key, time.Since(began), err)
@@ -369,14 +369,14 @@ func TestNetworkFaults(t *testing.T) {
 					if longest > c.gap {
 						t.Errorf("the longest time without a reply is %v, want at most %v", longest, c.gap)
 					}
-					time.Sleep(2 * time.Minute) // faults that do not break connections are noticed later
+					<-time.After(2 * time.Minute) // faults that do not break connections are noticed later
 					for i := range nodes {
 						if err := w.Node(i).Ready(); (err == nil) != (c.keeps || i != n) {
 							t.Errorf("node %d: Ready returned %v during the fault", i, err)
 						}
 					}
 					w.Heal()
-					time.Sleep(time.Minute)
+					<-time.After(time.Minute)
 					for i := range nodes {
 						if err := w.Node(i).Ready(); err != nil {
 							t.Errorf("node %d: Ready returned %v after the fault", i, err)

@@ -70,7 +70,7 @@ func TestSenderLeavesDuringHandler(t *testing.T) {
 				if err := receive(t, "the end of the handler", p.ended); err != nil {
 					t.Errorf("the handler was cancelled: %v", err)
 				}
-				time.Sleep(time.Minute)
+				<-time.After(time.Minute)
 				wantSum(t, target, 1, 1)
 				if len(p.entered) > 0 {
 					t.Errorf("the handler ran %d more times", len(p.entered))
@@ -103,13 +103,13 @@ func TestMessageThatWaitsGetsItsWholeTime(t *testing.T) {
 		})
 		receive(t, "the first handler", door.entered)
 		w.sendPayment(t, w.counterOn(0, 0, "sender"), target)
-		time.Sleep(7 * time.Second)
+		<-time.After(7 * time.Second)
 		door.release()
 		<-busy
 		if err := receive(t, "the end of the handler", p.ended); err != nil {
 			t.Errorf("the handler was cancelled: %v", err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		wantSum(t, target, 1, 2)
 	})
 }

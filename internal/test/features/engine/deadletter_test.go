@@ -97,7 +97,7 @@ func TestDeadLetters(t *testing.T) {
 				if err := w.Node(0).Resend(ctx, l); err != nil {
 					t.Fatal(err)
 				}
-				time.Sleep(time.Minute)
+				<-time.After(time.Minute)
 				w.sumOf(t, target, 11)
 			})
 		})
@@ -138,12 +138,12 @@ func TestFailedTimerCallBecomesDeadLetter(t *testing.T) {
 		if err := cajun.Schedule(testContext(t), target.NoteSure, &probev1.AddRequest{Amount: 1, Script: "poison"}, cajun.Timer{Name: "t", Every: time.Minute}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		refuse = false
 		if n := len(w.deadLetters(t)); n != 1 {
 			t.Fatalf("%d dead letters after a failed call of the timer, want 1", n)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, target, 1)
 	})
 }

@@ -50,7 +50,7 @@ func TestDeadlockOfTransactions(t *testing.T) {
 							if err := s.add(ctx, from, write, 1, nil); err != nil {
 								return err
 							}
-							time.Sleep(5 * time.Millisecond)
+							<-time.After(5 * time.Millisecond)
 							return readingOutside(read)(detach(ctx), from)
 						})
 					}
@@ -141,7 +141,7 @@ func TestDeadlockEndsByItself(t *testing.T) {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				err := s.add(ctx, from, x, 1, takes(time.Millisecond))
 				go func() { result <- s.addOutside(context.WithoutCancel(ctx), from, y, 1, s.adding(x, 1)) }()
-				time.Sleep(300 * time.Millisecond)
+				<-time.After(300 * time.Millisecond)
 				return err
 			})
 		}, func() error { return receive(t, "the result of the goroutine", result) })
@@ -174,7 +174,7 @@ func TestUnneededLockEnds(t *testing.T) {
 				return transact(func(ctx context.Context, from cajun.Caller) error {
 					runs++
 					sum, err := s.read(ctx, from, x, nil)
-					time.Sleep(30 * time.Millisecond)
+					<-time.After(30 * time.Millisecond)
 					return errors.Join(err, s.addOutside(ctx, from, y, 0, readingOutside(x)), s.add(ctx, from, z, sum, nil))
 				})
 			}, s.addAfter(5*time.Millisecond, x, 3))
@@ -226,7 +226,7 @@ func TestDeadlockAfterPartition(t *testing.T) {
 		b := s.at(2, "b")
 		s.allSucceed(6*time.Second, func() error {
 			return s.atomically(2, func(ctx context.Context, from cajun.Caller) error {
-				time.Sleep(50 * time.Millisecond)
+				<-time.After(50 * time.Millisecond)
 				return s.add(ctx, from, a, 10, s.adding(b, 10))
 			})
 		}, func() error {
@@ -235,9 +235,9 @@ func TestDeadlockAfterPartition(t *testing.T) {
 				return errors.Join(s.add(ctx, from, a, 1, nil), s.add(ctx, from, b, 1, nil))
 			})
 		}, func() error {
-			time.Sleep(20 * time.Millisecond)
+			<-time.After(20 * time.Millisecond)
 			s.Partition(0, 1)
-			time.Sleep(3 * time.Second)
+			<-time.After(3 * time.Second)
 			s.Heal()
 			return nil
 		})
@@ -254,13 +254,13 @@ func TestDrainAdmitsAtomically(t *testing.T) {
 		s.allSucceed(3*time.Second, func() error {
 			return s.atomically(0, func(ctx context.Context, from cajun.Caller) error {
 				err := s.add(ctx, from, locked, 1, nil)
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				return errors.Join(err, s.add(ctx, from, leaving, 1, nil))
 			})
 		}, func() error {
 			return s.add(testContext(t), s.Node(0), leaving, 10, s.adding(locked, 10))
 		}, func() error {
-			time.Sleep(20 * time.Millisecond)
+			<-time.After(20 * time.Millisecond)
 			return s.Node(1).Drain(testContext(t))
 		})
 		s.wantSum(leaving, 11)
@@ -286,7 +286,7 @@ func TestDrainEndsUnderLoad(t *testing.T) {
 			return nil
 		}
 		s.allSucceed(3*time.Second, buy, buy, func() error {
-			time.Sleep(100 * time.Millisecond)
+			<-time.After(100 * time.Millisecond)
 			defer isDrained.Store(true)
 			return s.Node(1).Drain(testContext(t))
 		})
@@ -357,7 +357,7 @@ func TestDeadlockThroughBroker(t *testing.T) {
 							if mayRunAgain {
 								err = s.add(ctx, from, "wallet of "+own, 1, nil)
 							}
-							time.Sleep(50 * time.Millisecond)
+							<-time.After(50 * time.Millisecond)
 							return errors.Join(err, s.addOutside(ctx, from, broker, 0, s.adding(other, 1)))
 						})
 					}
@@ -382,7 +382,7 @@ func TestDeadlockThroughMessage(t *testing.T) {
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				err := s.add(ctx, from, stock, 1, nil)
-				time.Sleep(50 * time.Millisecond)
+				<-time.After(50 * time.Millisecond)
 				return errors.Join(err, s.add(ctx, from, shop, 0, s.adding(stock, 1)))
 			})
 		}, func() error {
@@ -406,7 +406,7 @@ func TestOppositeTransfersAtOnce(t *testing.T) {
 				return s.atomically(0, func(ctx context.Context, _ cajun.Caller) error {
 					ctx = cajun.WithLevel(ctx, guarantee.ExactlyOnce)
 					_, first := accounts[i%2].Deposit(ctx, &labv1.PayRequest{Cents: -1})
-					time.Sleep(5 * time.Millisecond)
+					<-time.After(5 * time.Millisecond)
 					_, second := accounts[1-i%2].Deposit(ctx, &labv1.PayRequest{Cents: 1})
 					return errors.Join(first, second)
 				})

@@ -98,7 +98,7 @@ func TestRandomDeletions(t *testing.T) {
 		}
 		all.Wait()
 		w.Faults(link.Faults{})
-		time.Sleep(5 * time.Minute) // until all messages are handled
+		<-time.After(5 * time.Minute) // until all messages are handled
 		sum := int64(0)
 		for _, key := range append(keys, safe) {
 			r, err := probev1cajun.NewCounterPid(w.Node(0), key).Get(t.Context(), &probev1.GetRequest{})

@@ -140,7 +140,7 @@ func TestDelete(t *testing.T) {
 			if hooks := w.hooksOf(key(a)); hooks != "-+" {
 				t.Errorf("the hooks of the actor ran in the order %q, want a new instance", hooks)
 			}
-			time.Sleep(10 * time.Minute)
+			<-time.After(10 * time.Minute)
 			w.sumOf(t, a, 10)
 			if _, err := call(ctx, &probev1.AddRequest{Script: "delete"}); err != nil {
 				t.Fatal(err)
@@ -194,7 +194,7 @@ func TestDeleteIsUndone(t *testing.T) {
 		_, err = b.AddOnce(ctx, &probev1.AddRequest{Script: "delete a, call it, then no"})
 		wantOutcome(t, err, guarantee.Answered, errRehearsed.Error())
 		w.sumOf(t, a, 5)
-		time.Sleep(2 * time.Hour)
+		<-time.After(2 * time.Hour)
 		w.sumOf(t, a, 105) // the timer was not deleted
 		if _, err = b.AddOnce(ctx, &probev1.AddRequest{Script: "delete a, call it"}); err != nil {
 			t.Fatal(err)
@@ -215,11 +215,11 @@ func TestDeleteInBatch(t *testing.T) {
 		deleted := async(func() (*probev1.AddReply, error) {
 			return a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1, Script: "delete"})
 		})
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		last := async(func() (*probev1.AddReply, error) {
 			return a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 2})
 		})
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		gate.release()
 		for i, c := range []<-chan answer[*probev1.AddReply]{first, deleted, last} {
 			if r := receive(t, "a reply", c); r.err != nil || r.value.GetSum() != []int64{5, 6, 2}[i] {
@@ -365,7 +365,7 @@ func TestDaysOldTransactionIsNotStored(t *testing.T) {
 			runs++
 			if runs == 1 {
 				close(read)
-				time.Sleep(guarantee.MaxCallTime + time.Hour)
+				<-time.After(guarantee.MaxCallTime + time.Hour)
 			}
 			return counterFrom(self, self.Key()).NoteOnce(ctx, &probev1.AddRequest{Amount: r.GetSum()})
 		})
@@ -409,7 +409,7 @@ func TestDaysOfRepeatsAfterDeletion(t *testing.T) {
 				defer cancel()
 				return a.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "delete"})
 			})
-			time.Sleep(end)
+			<-time.After(end)
 			lost.Store(false)
 			r := <-done
 			if took := time.Since(began); end > guarantee.MaxCallTime {
@@ -455,11 +455,11 @@ func TestLateMessageOfFormerMember(t *testing.T) {
 		if _, err := b.Add(t.Context(), &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		for sum, from := range []string{"former", w.Node(2).ID()} {
 			again := *late
 			wire.inject(w.Node(1).ID(), from, framework.Frame{Request: &again})
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			if r, err := a.Get(t.Context(), &probev1.GetRequest{}); err != nil || r.GetSum() != int64(7*sum) {
 				t.Errorf("after a message from the node %s, the sum is %v, %v", from, r, err)
 			}
@@ -484,9 +484,9 @@ func TestDeleteByOperator(t *testing.T) {
 		deleted := async(func() (*adminv1.DeleteActorResponse, error) {
 			return extend.Engine(w.Node(0)).Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: probev1cajun.CounterKind, Key: key(a)})
 		})
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		last := async(func() (*probev1.AddReply, error) { return a.AddOnce(ctx, &probev1.AddRequest{Amount: 2}) })
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		gate.release()
 		if r := receive(t, "the deletion", deleted); r.err != nil {
 			t.Fatal(r.err)
@@ -496,7 +496,7 @@ func TestDeleteByOperator(t *testing.T) {
 				t.Errorf("call %d: %v, %v", i, r.value, r.err)
 			}
 		}
-		time.Sleep(time.Hour)
+		<-time.After(time.Hour)
 		w.sumOf(t, a, 2)
 		if found := w.traces(t, key(a)); count(found, "row \"t/") > 0 {
 			t.Errorf("the store still has %q", found)

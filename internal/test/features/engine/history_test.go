@@ -218,7 +218,7 @@ func (h *history) perform(ctx context.Context, from cajun.Caller, p *program, r 
 	}
 	for i := range p.Calls {
 		c := &p.Calls[i]
-		time.Sleep(c.Pause)
+		<-time.After(c.Pause)
 		child, err := h.call(ctx, from, c)
 		if child != nil {
 			r.calls = append(r.calls, child)
@@ -227,7 +227,7 @@ func (h *history) perform(ctx context.Context, from cajun.Caller, p *program, r 
 			return fail(err)
 		}
 	}
-	time.Sleep(p.Pause)
+	<-time.After(p.Pause)
 	if p.Fails {
 		return fail(errRehearsed)
 	}

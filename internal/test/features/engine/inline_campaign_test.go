@@ -53,13 +53,13 @@ func TestTurnsCampaign(t *testing.T) {
 			})
 		}
 		for range 5 {
-			time.Sleep(time.Duration(rnd.IntN(40)) * time.Millisecond)
+			<-time.After(time.Duration(rnd.IntN(40)) * time.Millisecond)
 			w.Pause(0)
-			time.Sleep(time.Duration(rnd.IntN(150)) * time.Millisecond)
+			<-time.After(time.Duration(rnd.IntN(150)) * time.Millisecond)
 			w.Resume(0)
 		}
 		callers.Wait()
-		time.Sleep(5 * time.Minute) // longer than all unfinished turns take
+		<-time.After(5 * time.Minute) // longer than all unfinished turns take
 		for i := range campaignActors {
 			if _, err := c.echo(c.client, i).Echo(testContext(t), &probev1.EchoRequest{}); err != nil {
 				t.Errorf("actor %d does not reply after the campaign: %v", i, err)

@@ -58,7 +58,7 @@ func (tr *transfers) prove() {
 		if err := tr.pay("", context.WithCancel); err != nil {
 			tr.t.Fatal(err)
 		}
-		time.Sleep(time.Millisecond)
+		<-time.After(time.Millisecond)
 	}
 
 	paid, err := tr.payer.Get(testContext(tr.t), &probev1.GetRequest{})
@@ -77,7 +77,7 @@ func TestJoinedCallReturnsAtItsDeadline(t *testing.T) {
 		if tr.took != patience || err == nil {
 			t.Errorf("the call returned after %v, want its deadline; error: %v", tr.took, err)
 		}
-		time.Sleep(hangs)
+		<-time.After(hangs)
 	})
 }
 
@@ -94,7 +94,7 @@ func TestHangingJoinedHandlerDelaysOneCaller(t *testing.T) {
 			if tr.took != want {
 				t.Errorf("the call took %v, want %v", tr.took, want)
 			}
-			time.Sleep(hangs - want)
+			<-time.After(hangs - want)
 			tr.prove()
 		}
 	})
@@ -105,7 +105,7 @@ func TestJoinedHandlerEndsOnCallersGoroutine(t *testing.T) {
 	for name, end := range map[string]func(){
 		"panic":  func() { panic("rehearsed") },
 		"Goexit": runtime.Goexit,
-		"hang":   func() { time.Sleep(20 * time.Minute) }, // the watchdog abandons both handlers
+		"hang":   func() { <-time.After(20 * time.Minute) }, // the watchdog abandons both handlers
 	} {
 		t.Run(name, func(t *testing.T) {
 			inlineTransfers(t, func(t *testing.T, w *probes, tr *transfers) {
@@ -113,7 +113,7 @@ func TestJoinedHandlerEndsOnCallersGoroutine(t *testing.T) {
 				if err := tr.pay("end", context.WithCancel); err == nil {
 					t.Error("the transfer has succeeded")
 				}
-				time.Sleep(30 * time.Minute)
+				<-time.After(30 * time.Minute)
 			})
 		})
 	}

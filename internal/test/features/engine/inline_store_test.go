@@ -31,7 +31,7 @@ func TestHandlersThatUseStoreDoNotRunInline(t *testing.T) {
 				}
 				b := probev1cajun.NewEchoPid(w.Node(0), "b")
 				prove(t, b)
-				time.Sleep(time.Second) // until all commits are done
+				<-time.After(time.Second) // until all commits are done
 				w.Pause(0)
 				for _, pid := range []probev1cajun.EchoPid{a, b} {
 					if took, err := timed(t, pid, patience, script); took != patience || err == nil {
@@ -49,7 +49,7 @@ func TestHandlersThatUseStoreDoNotRunInline(t *testing.T) {
 func TestConstructorsDoNotRunInline(t *testing.T) {
 	kind := &cajun.Kind{Name: "probe.v1.Slow", Shards: 1}
 	m := cajun.NewMethod[*probev1.EchoRequest, *probev1.EchoReply](kind, "Echo", cajun.MethodOptions{})
-	host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { time.Sleep(hangs); return self, nil },
+	host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { <-time.After(hangs); return self, nil },
 		cajun.Handle(m, func(*cajun.Self, context.Context, *probev1.EchoRequest) (*probev1.EchoReply, error) {
 			return &probev1.EchoReply{}, nil
 		}))
@@ -76,7 +76,7 @@ func TestTimeoutOfSlowInlineTurn(t *testing.T) {
 	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		w.on("send", func(ctx context.Context, self *cajun.Self) error {
 			defer w.Pause(0)
-			time.Sleep(time.Second - patience)
+			<-time.After(time.Second - patience)
 			return counterFrom(self, "receiver").NoteSure(ctx, &probev1.AddRequest{})
 		})
 		began := time.Now()

@@ -30,7 +30,7 @@ func inline(t *testing.T, f func(t *testing.T, w *probes, a probev1cajun.EchoPid
 	neutral.Except(t, neutral.Outbound) // an interceptor passes on a context with a deadline
 	harness.FakeTime(t, func(t *testing.T) {
 		w := startProbes(t, 1, opts...)
-		w.on("hang", func(context.Context, *cajun.Self) error { time.Sleep(hangs); return nil })
+		w.on("hang", func(context.Context, *cajun.Self) error { <-time.After(hangs); return nil })
 		a := probev1cajun.NewEchoPid(w.Node(0), "a")
 		prove(t, a)
 		f(t, w, a)
@@ -78,7 +78,7 @@ func TestCallReturnsAtItsDeadline(t *testing.T) {
 		host := cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 			cajun.Handle(m, func(_ *cajun.Self, _ context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
 				if r.GetText() == "hang" {
-					time.Sleep(hangs)
+					<-time.After(hangs)
 				}
 				return &probev1.EchoReply{}, nil
 			}))
@@ -103,7 +103,7 @@ func TestCallReturnsAtItsDeadline(t *testing.T) {
 				if took := time.Since(began); took != patience || !errors.Is(err, context.DeadlineExceeded) {
 					t.Errorf("the call returned after %v, want its deadline; error: %v", took, err)
 				}
-				time.Sleep(hangs)
+				<-time.After(hangs)
 			}, host, cajun.WithCallTimeout(c.ofNode))
 		})
 	}
@@ -116,7 +116,7 @@ func TestHangingHandlerDelaysOneCaller(t *testing.T) {
 		for _, c := range []struct {
 			pause, want time.Duration
 		}{{0, hangs}, {0, patience}, {900 * time.Millisecond, patience}, {hangs, hangs}, {1900 * time.Millisecond, patience}, {hangs, hangs}} {
-			time.Sleep(c.pause)
+			<-time.After(c.pause)
 			prove(t, a)
 			if took, _ := timed(t, a, patience, "hang"); took != c.want {
 				t.Errorf("the call took %v, want %v", took, c.want)
@@ -158,7 +158,7 @@ func TestContextOfInlineHandlerEnds(t *testing.T) {
 		w.on("wait", func(ctx context.Context, _ *cajun.Self) error { <-ctx.Done(); return ctx.Err() })
 		w.on("poll", func(ctx context.Context, _ *cajun.Self) error {
 			for ctx.Err() == nil {
-				time.Sleep(time.Millisecond)
+				<-time.After(time.Millisecond)
 			}
 			return ctx.Err()
 		})
@@ -167,7 +167,7 @@ func TestContextOfInlineHandlerEnds(t *testing.T) {
 			if took, err := timed(t, a, time.Hour, script); took > limit+time.Millisecond || !errors.Is(err, context.DeadlineExceeded) {
 				t.Errorf("%s: the call returned after %v, want the default timeout; error: %v", script, took, err)
 			}
-			time.Sleep(time.Minute)
+			<-time.After(time.Minute)
 			prove(t, a)
 			ctx, cancel := context.WithCancel(t.Context())
 			time.AfterFunc(patience, cancel)
@@ -176,7 +176,7 @@ func TestContextOfInlineHandlerEnds(t *testing.T) {
 			if took := time.Since(began); took > patience+time.Millisecond || !errors.Is(err, context.Canceled) {
 				t.Errorf("%s: the call returned after %v, want %v, when it was cancelled; error: %v", script, took, patience, err)
 			}
-			time.Sleep(time.Minute)
+			<-time.After(time.Minute)
 			prove(t, a)
 		}
 	})
@@ -232,7 +232,7 @@ func TestInlineDeadlock(t *testing.T) {
 		prove(t, b)
 		other := map[string]string{"a": "b", "b": "a"}
 		w.on("call the other", func(ctx context.Context, self *cajun.Self) error {
-			time.Sleep(time.Millisecond) // until both handlers run
+			<-time.After(time.Millisecond) // until both handlers run
 			_, err := echoOutside(ctx, self, other[self.Key()], "")
 			return err
 		})
@@ -257,7 +257,7 @@ func TestInlineCallerOfSuspendedNode(t *testing.T) {
 	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		w.on("lose the lease", func(context.Context, *cajun.Self) error {
 			w.Pause(0)
-			time.Sleep(15 * time.Second)
+			<-time.After(15 * time.Second)
 			return nil
 		})
 		took, err := timed(t, a, 20*time.Second, "lose the lease")
@@ -273,7 +273,7 @@ func TestInlineCallerOfSuspendedNode(t *testing.T) {
 func TestCloseWaitsForInlineHandlers(t *testing.T) {
 	inline(t, func(t *testing.T, w *probes, a probev1cajun.EchoPid) {
 		hanging := async(func() (time.Duration, error) { return timed(t, a, time.Minute, "hang") })
-		time.Sleep(time.Millisecond)
+		<-time.After(time.Millisecond)
 		began := time.Now()
 		if err := w.Node(0).Close(); err != nil {
 			t.Error(err)
@@ -303,7 +303,7 @@ func TestInlineCallerDoesNotWaitForTheStore(t *testing.T) {
 				}
 			}
 		}
-		time.Sleep(time.Second) // until all commits are done
+		<-time.After(time.Second) // until all commits are done
 		w.Pause(0)
 		defer w.Resume(0)
 		if took, err := timed(t, a, patience, "send"); took != patience || err == nil {

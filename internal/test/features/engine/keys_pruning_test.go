@@ -35,7 +35,7 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 		w.add("second", 2)
 		before := version()
 		w.Kill(1)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.Advance(4 * time.Hour)
 		if w.keysLeft() != 1 {
 			t.Errorf("%d keys are left, want the second one", w.keysLeft())
@@ -44,7 +44,7 @@ func TestKeysLeaveWithoutTheirActor(t *testing.T) {
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(22*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(16 * time.Minute)
+		<-time.After(16 * time.Minute)
 		if w.keysLeft() != 0 || version() != before {
 			t.Errorf("%d keys are left after %d commits", w.keysLeft(), version()-before)
 		}
@@ -61,7 +61,7 @@ func TestYoungNodesPruneKeys(t *testing.T) {
 		if err := clock.AdvanceTo(t.Context(), clock.Now()+int64(27*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		if w.keysLeft() != 0 {
 			t.Errorf("%d keys are left", w.keysLeft())
 		}

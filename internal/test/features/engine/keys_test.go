@@ -87,7 +87,7 @@ func (w *keyedProbes) add(key string, want int64) {
 
 // seed lets the counter leave memory, and gives it n copies of its first key.
 func (w *keyedProbes) seed(n int) {
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 	copyKey(w.TB, w.store, probev1cajun.CounterKind, key(w.a), n)
 }
 
@@ -171,7 +171,7 @@ func TestManyKeys(t *testing.T) {
 		if reads := w.reads.Load(); reads > 100 {
 			t.Errorf("100 calls have needed %d reads", reads)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.skip(23 * time.Hour)
 		w.add("new-0", 2)
 		if left := w.keysLeft(); left != n+51 {
@@ -194,7 +194,7 @@ func TestManyKeys(t *testing.T) {
 		w.faults.SetReadPlan(nil)
 		w.losesPasses.Store(false)
 		w.Restart(owner)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.skip(time.Hour)
 		if found := w.traces(t, key(w.a)); count(found, "row") > 0 || count(found, "agenda") > 0 {
 			t.Errorf("%d things are left, for example %q", len(found), found[len(found)-1])
@@ -213,7 +213,7 @@ func TestKeysOfMailboxShareARead(t *testing.T) {
 			calls = append(calls, async(func() (*probev1.AddReply, error) {
 				return w.a.AddOnce(cajun.WithIdempotencyKey(t.Context(), key), &probev1.AddRequest{Amount: 1})
 			}))
-			time.Sleep(10 * time.Millisecond)
+			<-time.After(10 * time.Millisecond)
 		}
 		gate.release()
 		for i, want := range []int64{2, 1, 2, 3} {
@@ -338,7 +338,7 @@ func TestFewKeysLeaveWithoutCalls(t *testing.T) {
 			if sum == 1 {
 				w.Kill(w.Owner(w.a))
 				if w.prunes { // only the owner of a shard prunes it, and Advance waits for owners only where work is due
-					time.Sleep(time.Minute)
+					<-time.After(time.Minute)
 				}
 			}
 			w.Advance(27 * time.Hour)

@@ -106,20 +106,20 @@ func (s *scene) adding(key string, amount int64) body {
 
 // takes returns a body that takes this time, whatever its context says.
 func takes(d time.Duration) body {
-	return func(context.Context, cajun.Caller) error { time.Sleep(d); return nil }
+	return func(context.Context, cajun.Caller) error { <-time.After(d); return nil }
 }
 
 // detached returns a body that runs b after a delay, also if its caller has left.
 func detached(delay time.Duration, b body) body {
 	return func(ctx context.Context, from cajun.Caller) error {
-		time.Sleep(delay)
+		<-time.After(delay)
 		return b(context.WithoutCancel(ctx), from)
 	}
 }
 
 // addAfter returns a function that adds to a counter from outside, after a delay.
 func (s *scene) addAfter(delay time.Duration, key string, amount int64) func() error {
-	return func() error { time.Sleep(delay); return s.add(testContext(s.TB), s.Node(0), key, amount, nil) }
+	return func() error { <-time.After(delay); return s.add(testContext(s.TB), s.Node(0), key, amount, nil) }
 }
 
 // together runs functions that begin shortly after each other, and returns their errors and the time for all of them.
@@ -129,7 +129,7 @@ func together(fs ...func() error) (errs []error, took time.Duration) {
 	errs = make([]error, len(fs))
 	for i, f := range fs {
 		all.Go(func() { errs[i] = f() })
-		time.Sleep(100 * time.Microsecond)
+		<-time.After(100 * time.Microsecond)
 	}
 	all.Wait()
 	return errs, time.Since(began)
@@ -167,7 +167,7 @@ func TestLateCallHidesNoChange(t *testing.T) {
 				if err != nil {
 					return err
 				}
-				time.Sleep(80 * time.Millisecond)
+				<-time.After(80 * time.Millisecond)
 				return s.add(ctx, from, x, sum+1, nil)
 			})
 		}, s.addAfter(40*time.Millisecond, x, 100))
@@ -183,10 +183,10 @@ func TestLateCallKeepsNothing(t *testing.T) {
 		local := s.at(0, "local")
 		x := s.at(1, "x")
 		s.allSucceed(time.Second, s.addAfter(0, x, 1), func() error {
-			time.Sleep(time.Millisecond)
+			<-time.After(time.Millisecond)
 			return s.add(testContext(t), s.Node(0), root, 0, func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 2*time.Millisecond, x, 1000, takes(3*time.Millisecond))
-				time.Sleep(20 * time.Millisecond)
+				<-time.After(20 * time.Millisecond)
 				return errors.Join(s.add(ctx, from, local, 1, nil), s.add(ctx, from, x, 1, nil))
 			})
 		}, s.addAfter(18*time.Millisecond, local, 10), s.addAfter(20*time.Millisecond, local, 100))
@@ -206,7 +206,7 @@ func TestLateCallShowsNothingUnstored(t *testing.T) {
 		s.allSucceed(2*time.Second, s.addAfter(0, x, 666), func() error {
 			err := s.atomically(0, func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 2*time.Millisecond, x, 1, takes(3*time.Millisecond))
-				time.Sleep(2 * time.Millisecond) // the late call locks x
+				<-time.After(2 * time.Millisecond) // the late call locks x
 				_, err := s.read(ctx, from, x, nil)
 				return err
 			})
@@ -228,7 +228,7 @@ func TestLateCallUndoesNothing(t *testing.T) {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 20*time.Millisecond, y, 0, detached(60*time.Millisecond, s.adding(x, 1000)))
 				err := s.add(ctx, from, x, 1, nil)
-				time.Sleep(80 * time.Millisecond)
+				<-time.After(80 * time.Millisecond)
 				return errors.Join(err, s.add(ctx, from, x, 1, nil))
 			})
 		})
@@ -246,7 +246,7 @@ func TestLateHandlerIsInterrupted(t *testing.T) {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 20*time.Millisecond, y, 1000, detached(30*time.Millisecond, s.adding(x, 1000)))
 				return s.add(ctx, from, x, 1, func(ctx context.Context, from cajun.Caller) error {
-					time.Sleep(20 * time.Millisecond)
+					<-time.After(20 * time.Millisecond)
 					return s.add(ctx, from, y, 1, nil)
 				})
 			})
@@ -268,11 +268,11 @@ func TestLateChangeEndsAfterReload(t *testing.T) {
 		}, func() error {
 			return s.add(testContext(t), s.Node(0), "root", 0, func(ctx context.Context, from cajun.Caller) error {
 				s.giveUp(ctx, from, 100*time.Microsecond, "x", 1000, takes(200*time.Microsecond))
-				time.Sleep(5 * time.Millisecond)
+				<-time.After(5 * time.Millisecond)
 				store.isRefusing.Store(false)
 				err := s.add(ctx, from, "x", 1, nil)
 				s.giveUp(ctx, from, time.Millisecond, "x", 1000, takes(2*time.Millisecond))
-				time.Sleep(5 * time.Millisecond)
+				<-time.After(5 * time.Millisecond)
 				return err
 			})
 		})
@@ -307,7 +307,7 @@ func TestAbandonedCallFails(t *testing.T) {
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				go func() { result <- s.add(context.WithoutCancel(ctx), from, x, 1, takes(5*time.Millisecond)) }()
-				time.Sleep(time.Millisecond)
+				<-time.After(time.Millisecond)
 				return nil
 			})
 		})

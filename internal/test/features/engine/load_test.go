@@ -93,15 +93,15 @@ func TestLoadsEndWithCallers(t *testing.T) {
 					{callers: []time.Duration{short, long, short}},
 					{callers: []time.Duration{long, short}, cancels: true},
 				} {
-					time.Sleep(10 * time.Second) // the actor leaves memory
+					<-time.After(10 * time.Second) // the actor leaves memory
 					store.isSlow.Store(true)
 					var callers sync.WaitGroup
 					for _, patience := range test.callers {
 						callers.Go(func() { call(patience, test.cancels) })
-						time.Sleep(time.Millisecond)
+						<-time.After(time.Millisecond)
 					}
 					callers.Wait()
-					time.Sleep(time.Second)
+					<-time.After(time.Second)
 					store.isSlow.Store(false)
 					if loads, cancelled := store.loads.Swap(0), store.cancelled.Swap(0); loads != 1 || cancelled != test.cancelled {
 						t.Errorf("%+v: %d of %d loads were cancelled", test, cancelled, loads)
@@ -134,11 +134,11 @@ func TestTakeOverReadsFewAgendas(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(time.Second) // the node would warn about the agendas that it still reads when it is killed
+		<-time.After(time.Second) // the node would warn about the agendas that it still reads when it is killed
 		w.Kill(0)
 		store.isSlow.Store(true)
 		w.Restart(0)
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		if _, ticks := w.ticks(); ticks != 3 || store.agendas.Load() > 20 || len(linesWith(log, "cannot be read")) > 0 {
 			t.Errorf("%d of 3 timers have fired after %d reads of agendas: %q", ticks, store.agendas.Load(), linesWith(log, "cannot be read"))
 		}

@@ -75,7 +75,7 @@ func TestLogOfDrainAndStop(t *testing.T) {
 		wantLine("level=INFO", "node is draining", "node="+w.Node(1).Name(), fmt.Sprint("shards=", shards))
 		wantLine("level=INFO", "node stopped\" node="+w.Node(1).Name()+"\n")
 		w.Pause(2)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.Resume(2)
 		<-w.Node(2).Done()
 		wantLine("level=INFO", "node stopped", "node="+w.Node(2).Name(), "reason=", w.Node(2).Err().Error())

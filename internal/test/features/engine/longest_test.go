@@ -26,7 +26,7 @@ func TestLongestTimeouts(t *testing.T) {
 		a := w.counterOn(0, owner, "a")
 		slow := &probev1.AddRequest{Amount: 1, Script: "slow"}
 		w.on("slow", func(ctx context.Context, self *cajun.Self) error {
-			time.Sleep(2 * time.Second)
+			<-time.After(2 * time.Second)
 			if _, err := counterFrom(self, "b").AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 				return err
 			}
@@ -44,7 +44,7 @@ func TestLongestTimeouts(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		w.sumOf(t, a, 8)
 	}, cajun.WithCallTimeout(math.MaxInt64), cajun.WithLeaseTTL(cajun.MaxDelay))
 }

@@ -40,7 +40,7 @@ func TestLostRemoval(t *testing.T) {
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(10 * time.Minute)
+		<-time.After(10 * time.Minute)
 		w.sending(key(b), 64)
 		if _, err := other.Add(testContext(t), &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
@@ -98,7 +98,7 @@ func TestHandledMessageIsNoDeadLetter(t *testing.T) {
 			t.Fatal(err)
 		}
 		receive(t, "the message is handled", handled)
-		time.Sleep(15 * time.Second)
+		<-time.After(15 * time.Second)
 		w.hook = func(_ context.Context, self *cajun.Self) error {
 			if self.Key() == key(target) {
 				return errRehearsed
@@ -108,7 +108,7 @@ func TestHandledMessageIsNoDeadLetter(t *testing.T) {
 		w.Kill(1)
 		w.Kill(2)
 		tap.watch(nil)
-		time.Sleep(5 * time.Minute)
+		<-time.After(5 * time.Minute)
 		if letters := w.deadLetters(t); len(letters) > 0 {
 			t.Errorf("the handled message has become a dead letter: %+v", letters)
 		}

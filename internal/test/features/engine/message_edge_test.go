@@ -31,9 +31,9 @@ func TestMessageToBusyActor(t *testing.T) {
 				}
 			}
 		}()
-		time.Sleep(10 * time.Millisecond)
+		<-time.After(10 * time.Millisecond)
 		sentBy["handler"](t, w, a, b, &probev1.AddRequest{Amount: 1})
-		time.Sleep(10 * time.Minute)
+		<-time.After(10 * time.Minute)
 		<-over
 		r, err := b.Get(testContext(t), &probev1.GetRequest{})
 		if l := w.deadLetters(t); len(l) > 0 || err != nil || r.GetSum() != 1 {
@@ -68,7 +68,7 @@ func TestAttemptsOfMessagesToStatelessActors(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				time.Sleep(15 * time.Minute) // longer than ten attempts of 30 seconds and the pauses
+				<-time.After(15 * time.Minute) // longer than ten attempts of 30 seconds and the pauses
 				letters := 0
 				for _, kind := range []string{probev1cajun.CounterKind, probev1cajun.EchoKind} {
 					for _, err := range w.Node(0).DeadLetters(testContext(t), kind) {
@@ -115,19 +115,19 @@ func TestNewOwnerSendsAfterFailedLoad(t *testing.T) {
 		if err := quickNote.Send(testContext(t), pid("x"), &probev1.AddRequest{Amount: 1, Script: "poison"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Second) // the message waits for its next attempt
+		<-time.After(time.Second) // the message waits for its next attempt
 		store.ill.Store(true)
 		other := 1 - owner
 		c.Kill(owner)
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 		store.ill.Store(false)
 		refuse.Store(false)
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 		n := c.Node(other)
 		if _, err := quickAdd.Call(testContext(t), cajun.NewPid(n, quickKind, "y"), &probev1.AddRequest{Script: "send"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 		r, err := quickAdd.Call(testContext(t), cajun.NewPid(n, quickKind, "z"), &probev1.AddRequest{})
 		if err != nil || r.GetSum() != 1 {
 			t.Errorf("the sum of z is %d after 20 seconds, want 1: %v", r.GetSum(), err)

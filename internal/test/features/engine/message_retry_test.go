@@ -89,7 +89,7 @@ func TestRetriesDuringLongOutage(t *testing.T) {
 				o := w.outage()
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "database"})
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 10})
-				time.Sleep(2 * time.Minute)
+				<-time.After(2 * time.Minute)
 				w.hasSum(t, target, 10)
 				l := w.deadLetters(t)
 				if way == "timer" {
@@ -107,7 +107,7 @@ func TestRetriesDuringLongOutage(t *testing.T) {
 					t.Errorf("the handler ran %d times in 2 hours, want 60 to 240", n)
 				}
 				o.end()
-				time.Sleep(2*time.Minute + time.Second)
+				<-time.After(2*time.Minute + time.Second)
 				w.hasSum(t, target, 11)
 				if l := w.deadLetters(t); len(l) != 0 {
 					t.Errorf("dead letters are left after the outage: %+v", l)
@@ -145,7 +145,7 @@ func TestMessagesWaitForActivation(t *testing.T) {
 					mu.Lock()
 					away = false
 					mu.Unlock()
-					time.Sleep(2*time.Minute + time.Second)
+					<-time.After(2*time.Minute + time.Second)
 					w.hasSum(t, target, 1)
 					if l := w.deadLetters(t); len(l) != 0 {
 						t.Errorf("the message has become a dead letter: %+v", l)
@@ -192,7 +192,7 @@ func TestRetriesEndAfterADay(t *testing.T) {
 				if err := w.Node(0).Resend(testContext(t), l[0]); err != nil {
 					t.Fatal(err)
 				}
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				w.hasSum(t, target, 1)
 			})
 		})
@@ -265,12 +265,12 @@ func TestManyFailingMessages(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				time.Sleep(5 * time.Minute)
+				<-time.After(5 * time.Minute)
 				if n := len(w.deadLetters(t)); n != many {
 					t.Fatalf("%d of %d messages are listed as dead letters", n, many)
 				}
 				before := len(o.times())
-				time.Sleep(4 * time.Minute)
+				<-time.After(4 * time.Minute)
 				most := 10
 				if way == "outside" { // the messages keep their order, so older ones get extra attempts before each retry
 					most = 5 * (1 + attempt.MaxExtraFailures)
@@ -279,10 +279,10 @@ func TestManyFailingMessages(t *testing.T) {
 					t.Errorf("%d runs of the handler in four minutes, want 2 to %d for each message", n, most)
 				}
 				storedBy[way](t, w, counterFrom(w.Node(0), senders[0]), target, &probev1.AddRequest{Amount: 10000})
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				w.hasSum(t, target, 10000)
 				o.end()
-				time.Sleep(2*time.Minute + 5*time.Second)
+				<-time.After(2*time.Minute + 5*time.Second)
 				w.hasSum(t, target, 10000+int64(many))
 				if n := len(w.deadLetters(t)); n != 0 {
 					t.Errorf("%d dead letters are left", n)
@@ -345,14 +345,14 @@ func TestResendAndDiscardDuringRetries(t *testing.T) {
 							}
 						}
 						done := async(func() (any, error) { return nil, action(testContext(t), l[0]) })
-						time.Sleep(time.Second)
+						<-time.After(time.Second)
 						if busy {
 							gate.release()
 						}
 						if err := (<-done).err; err != nil {
 							t.Fatal(err)
 						}
-						time.Sleep(5 * time.Second)
+						<-time.After(5 * time.Second)
 						w.hasSum(t, target, want)
 						w.Advance(10 * time.Minute)
 						w.hasSum(t, target, want)
@@ -360,7 +360,7 @@ func TestResendAndDiscardDuringRetries(t *testing.T) {
 							t.Errorf("dead letters are left: %+v", l)
 						}
 						storedBy[way](t, w, sender, target, &probev1.AddRequest{Amount: 10})
-						time.Sleep(time.Second)
+						<-time.After(time.Second)
 						w.hasSum(t, target, want+10)
 					})
 				})
@@ -395,10 +395,10 @@ func TestMessageIsRetriedAfterFailedCall(t *testing.T) {
 					return err
 				})
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "call"})
-				time.Sleep(time.Hour)
+				<-time.After(time.Hour)
 				w.hasSum(t, b, 0)
 				o.end()
-				time.Sleep(2*time.Minute + time.Second)
+				<-time.After(2*time.Minute + time.Second)
 				w.hasSum(t, target, 1)
 				w.hasSum(t, b, 1)
 				if l := w.deadLetters(t); len(l) != 0 {
@@ -455,10 +455,10 @@ func TestOrderAfterBusyReceiver(t *testing.T) {
 		receive(t, "the first failure", failed)
 		call := async(func() (*probev1.AddReply, error) { return b.AddOnce(ctx, &probev1.AddRequest{Script: "call"}) })
 		receive(t, "the handler of c runs", gate.entered)
-		time.Sleep(3 * time.Minute)
+		<-time.After(3 * time.Minute)
 		gate.release()
 		receive(t, "the call", call)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		mu.Lock()
 		defer mu.Unlock()
 		if want := []string{"first", "first", "first", "second"}; !slices.Equal(runs, want) {

@@ -96,7 +96,7 @@ func TestMessagesOfFailedTurns(t *testing.T) {
 			t.Fatal(err)
 		}
 		w.sumOf(t, target, 1)
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 		w.sumOf(t, target, 1)
 	})
 }
@@ -147,7 +147,7 @@ func TestMessagesOutliveTheirSender(t *testing.T) {
 		w.Kill(2)
 		gate.release()
 		w.sumOf(t, target, 5)
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		w.sumOf(t, target, 5)
 	})
 }
@@ -163,19 +163,19 @@ func TestTimers(t *testing.T) {
 		if err := cajun.Schedule(ctx, pid.NoteOnce, &probev1.AddRequest{Amount: 100}, cajun.Timer{Name: "once", After: 15 * time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(500 * time.Millisecond)
+		<-time.After(500 * time.Millisecond)
 		w.sumOf(t, pid, 0)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.sumOf(t, pid, 1)
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		w.sumOf(t, pid, 2)
 		w.Kill(1 + owner)
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 		w.sumOf(t, pid, 104)
 		if err := cajun.Unschedule(ctx, pid, "tick"); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, pid, 104)
 		ids := map[string]bool{}
 		for _, c := range w.calls() {

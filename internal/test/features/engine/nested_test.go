@@ -71,7 +71,7 @@ func TestForbiddenCallsOfHandlers(t *testing.T) {
 		wantOutcome(t, counterFrom(w.Node(0), "b").NoteOnce(late, &probev1.AddRequest{}), guarantee.NotExecuted)
 		_, err = counterFrom(w.Node(0), "b").AddOnce(late, &probev1.AddRequest{})
 		wantOutcome(t, err, guarantee.NotExecuted)
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		if n := w.runsOf("b"); n != 0 {
 			t.Errorf("%d refused calls ran, want 0", n)
 		}

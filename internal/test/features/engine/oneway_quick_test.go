@@ -24,7 +24,7 @@ func TestQuickOneWayCallsKeepTheirOrder(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		s.key = "new"
 
 		s.note(t.Context(), from, 100) // the node learns that the method is quick

@@ -285,7 +285,7 @@ func TestMessageHandlerCallsSender(t *testing.T) {
 				return counterFrom(self, key(b)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "back"})
 			})
 			w.on("back", func(ctx context.Context, self *cajun.Self) error {
-				time.Sleep(5 * time.Millisecond) // until the next turn of the sender has begun
+				<-time.After(5 * time.Millisecond) // until the next turn of the sender has begun
 				_, err := counterFrom(self, key(a)).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
 				return err
 			})
@@ -393,11 +393,11 @@ func TestMessageHandlerWithSlowCall(t *testing.T) {
 			t.Fatal(err)
 		}
 		receive(t, "the handler of c runs", gate.entered)
-		time.Sleep(200 * time.Millisecond)
+		<-time.After(200 * time.Millisecond)
 		w.hasSoon(t, b, 0)
 		gate.release()
 		w.sumOf(t, c, 1)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, b, 1)
 		w.sumOf(t, c, 1)
 	})
@@ -419,7 +419,7 @@ func TestMessageHandlersCallEachOther(t *testing.T) {
 				if _, err := counterFrom(self, key(c)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 					return err
 				}
-				time.Sleep(50 * time.Millisecond) // until the other handler has begun
+				<-time.After(50 * time.Millisecond) // until the other handler has begun
 				// The handler ignores the error of a deadlock.
 				_, _ = counterFrom(self, key(pids[other])).AddOnce(ctx, &probev1.AddRequest{})
 				return nil
@@ -430,7 +430,7 @@ func TestMessageHandlersCallEachOther(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(5 * time.Minute)
+		<-time.After(5 * time.Minute)
 		w.sumOf(t, pids[0], 1)
 		w.sumOf(t, pids[1], 1)
 		w.sumOf(t, c, 2)

@@ -86,11 +86,11 @@ func withNarrowStore(t *testing.T, nodes int, f func(t *testing.T, w *probes, s 
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(3 * balanceTime)
+		<-time.After(3 * balanceTime)
 		f(t, w, s)
 		s.commit.Store(0)
 		s.load.Store(0)
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 		for i := range w.Size() {
 			if n := engine.PartsOf(extend.Engine(w.Node(i))).Actors().Admitted(); n != 0 {
 				t.Errorf("node %d still counts %d pieces of work", i, n)
@@ -103,7 +103,7 @@ func withNarrowStore(t *testing.T, nodes int, f func(t *testing.T, w *probes, s 
 type clerk struct{}
 
 func (*clerk) serve(_ context.Context, r *wrapperspb.Int64Value) (*wrapperspb.Int64Value, error) {
-	time.Sleep(time.Duration(r.GetValue()))
+	<-time.After(time.Duration(r.GetValue()))
 	return r, nil
 }
 
@@ -157,7 +157,7 @@ func (l load) run(t *testing.T) *loadResult {
 			err := l.call(ctx, i)
 			r.add(err, time.Since(began), time.Now().Before(end) && time.Until(end) <= l.lasts-time.Second)
 		})
-		time.Sleep(time.Second / time.Duration(l.perSecond))
+		<-time.After(time.Second / time.Duration(l.perSecond))
 	}
 	calls.Wait()
 	return r

@@ -155,7 +155,7 @@ func TestBatchLeavesRoom(t *testing.T) {
 		batch := adding(w.Node(0), "batch", 1500, time.Second)
 		users.timeout = 250 * time.Millisecond
 		batch.timeout = time.Minute
-		users.beside(t, func() { time.Sleep(time.Second); batch.run(t).wantAllGood(t, "the batch", time.Minute) }).wantAllGood(t, "users", time.Second)
+		users.beside(t, func() { <-time.After(time.Second); batch.run(t).wantAllGood(t, "the batch", time.Minute) }).wantAllGood(t, "users", time.Second)
 	})
 }
 
@@ -203,7 +203,7 @@ func TestRetryOutlivesRefusalOfEarlierCall(t *testing.T) {
 			for range calls {
 				others.Go(func() { _ = call(t.Context(), takes, time.Minute) })
 			}
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 		}
 
 		begin(200, 4*time.Millisecond) // the node learns the usual time
@@ -227,9 +227,9 @@ func TestCallerRefusesForFullNode(t *testing.T) {
 		var early, late uint64
 		refused := func() uint64 { return node.Lanes()[0].Refused["commits"] }
 		r := adding(client, "", 8*capacity, 5*time.Second).beside(t, func() {
-			time.Sleep(2 * time.Second)
+			<-time.After(2 * time.Second)
 			early = refused()
-			time.Sleep(2 * time.Second)
+			<-time.After(2 * time.Second)
 			late = refused()
 		})
 		if r.steady < 4*capacity*9/10 || int(late-early) > 3*capacity {
@@ -243,7 +243,7 @@ func TestCallerRefusesForFullNode(t *testing.T) {
 func TestBlockedHandlersAreNoOverload(t *testing.T) {
 	thorough.Slow(t, "its simulation is long")
 	withNarrowStore(t, 1, func(t *testing.T, w *probes, _ *narrowStore) {
-		w.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(900 * time.Millisecond); return nil })
+		w.on("slow", func(context.Context, *cajun.Self) error { <-time.After(900 * time.Millisecond); return nil })
 		l := adding(w.Node(0), "", 1000, 2*time.Second)
 		l.call = func(ctx context.Context, i int) error { return addTo(ctx, w.Node(0), fmt.Sprint(i), "slow") }
 		l.run(t).wantAllGood(t, "slow handlers", 910*time.Millisecond)
@@ -270,7 +270,7 @@ func TestOthersAreNotRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withNarrowStore(t, 1, func(t *testing.T, w *probes, s *narrowStore) {
 				s.commit.Store(int64(perActor))
-				w.on("slow", func(context.Context, *cajun.Self) error { time.Sleep(700 * time.Millisecond); return nil })
+				w.on("slow", func(context.Context, *cajun.Self) error { <-time.After(700 * time.Millisecond); return nil })
 				w.on("call busy", func(ctx context.Context, _ *cajun.Self) error { return w.callClerk(ctx, "busy", 50*time.Millisecond) })
 				flood := load{3 * capacity, 4 * time.Second, time.Second, func(ctx context.Context, i int) error { return call(ctx, w, i) }}
 				r := flood.beside(t, func() {
@@ -318,7 +318,7 @@ func TestFloodedActor(t *testing.T) {
 				w.on("call busy", func(ctx context.Context, _ *cajun.Self) error { return w.callClerk(ctx, "busy", 0) })
 				nested := func(ctx context.Context, i int) error { return addTo(ctx, w.Node(0), fmt.Sprint(i), "call busy") }
 				r := load{400, 5 * time.Second, time.Second, to("busy")}.beside(t, func() {
-					time.Sleep(2 * time.Second)
+					<-time.After(2 * time.Second)
 					load{10, time.Second / 2, time.Second, nested}.run(t).wantAllGood(t, "transactions", 3*turn)
 					load{100, time.Second / 4, time.Second, to("other")}.run(t).wantAllGood(t, "another actor", time.Second)
 					load{10, time.Second / 2, time.Minute, to("busy")}.run(t).wantAllGood(t, "callers with time", time.Second)
@@ -326,7 +326,7 @@ func TestFloodedActor(t *testing.T) {
 				if r.steady < int(4*time.Second/turn)*9/10 || r.quickly < r.refused*3/4 {
 					t.Errorf("%v, want 90 %% of the capacity, and most refusals at once", r)
 				}
-				time.Sleep(turn)
+				<-time.After(turn)
 				load{100, time.Second / 4, time.Second, to("busy")}.run(t).wantAllGood(t, "a burst after the flood", time.Second)
 			})
 		})
@@ -357,7 +357,7 @@ func TestDueWorkSharesTheNode(t *testing.T) {
 						t.Fatal(err)
 					}
 				}
-				time.Sleep(midnight.Sub(w.now()) - time.Second)
+				<-time.After(midnight.Sub(w.now()) - time.Second)
 				narrow := &s.commit
 				if name == "timers of cold actors" {
 					narrow = &s.load
@@ -371,7 +371,7 @@ func TestDueWorkSharesTheNode(t *testing.T) {
 				if n := int(ran.Load() - before); n < 3*capacity/15 || r.good < 3*capacity/8 {
 					t.Errorf("%d ran beside these calls: %v", n, r)
 				}
-				time.Sleep(20 * time.Second)
+				<-time.After(20 * time.Second)
 				if int(ran.Load()) != due {
 					t.Errorf("%d have run, want %d", ran.Load(), due)
 				}
@@ -394,7 +394,7 @@ func fullLane(t *testing.T, w *probes, s *narrowStore) (wait func()) {
 			t.Fatal(err)
 		}
 	}
-	time.Sleep(500 * time.Millisecond)
+	<-time.After(500 * time.Millisecond)
 	return all.Wait
 }
 
@@ -408,7 +408,7 @@ func TestRunningWorkGoesFirst(t *testing.T) {
 		w.on("root", func(ctx context.Context, _ *cajun.Self) error { return addTo(ctx, w.Node(0), "a", "nested call") })
 		wait := fullLane(t, w, s)
 		newCall := async(func() (bool, error) { return true, addTo(t.Context(), w.Node(0), "a", "new call") })
-		time.Sleep(time.Millisecond)
+		<-time.After(time.Millisecond)
 		if err := counterFrom(w.Node(0), "a").Note(t.Context(), &probev1.AddRequest{Amount: 1, Script: "message"}); err != nil {
 			t.Fatal(err)
 		}
@@ -434,7 +434,7 @@ func TestGoneCallersBeginNothing(t *testing.T) {
 		time.AfterFunc(time.Second, cancel)
 		err := addTo(ctx, w.Node(0), "a", "")
 		wait()
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		if loads = s.loads.Load() - loads; err == nil || w.runsOf("a") != 0 || int(loads) != 10*capacity {
 			t.Errorf("got %v after %d runs and %d loads", err, w.runsOf("a"), loads)
 		}
@@ -469,22 +469,22 @@ func TestFloodEndsBesideSteadyCallers(t *testing.T) {
 					ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 					if call(ctx, 0) != nil {
 						refused.Add(1)
-						time.Sleep(10 * turn)
+						<-time.After(10 * turn)
 					}
 					cancel()
 				}
 			})
 		}
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 		if refused.Load() > 0 {
 			t.Fatalf("%d calls were refused before the flood", refused.Load())
 		}
 		if r := (load{400, time.Second / 4, time.Second, call}).run(t); r.refused == 0 {
 			t.Fatalf("the actor was not flooded: %v", r)
 		}
-		time.Sleep(15 * time.Second)
+		<-time.After(15 * time.Second)
 		refused.Store(0)
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 		if refused.Load() > 0 {
 			t.Errorf("%d calls were refused long after the flood", refused.Load())
 		}

@@ -81,11 +81,11 @@ func TestPause(t *testing.T) {
 			t.Fatal(err)
 		}
 		call("call b") // although an earlier message to b was not handled
-		time.Sleep(time.Hour)
+		<-time.After(time.Hour)
 		w.Kill(1)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.Restart(1)
-		time.Sleep(time.Hour)
+		<-time.After(time.Hour)
 		call("call b")
 		if scripts := ran(); len(scripts) > 0 || !isPaused() {
 			t.Fatalf("the cluster is paused: %t, and %q ran", isPaused(), scripts)
@@ -96,16 +96,16 @@ func TestPause(t *testing.T) {
 			if err != nil || r.GetWasPaused() != was {
 				t.Fatalf("ResumeCluster returned %v, %v", r, err)
 			}
-			time.Sleep(time.Minute)
+			<-time.After(time.Minute)
 			if scripts := ran(); !slices.Equal(scripts, stored) || isPaused() {
 				t.Fatalf("the cluster is paused: %t, and %q ran", isPaused(), scripts)
 			}
 		}
 		w.Kill(1)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.Restart(1) // its option has no effect, because the cluster was resumed
 		call("send")
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		if scripts := ran(); len(scripts) != 2*len(stored)-1 || isPaused() {
 			t.Errorf("the cluster is paused: %t, and %q ran", isPaused(), scripts)
 		}

@@ -37,7 +37,7 @@ func TestFailingMessagesBecomeDeadLetters(t *testing.T) {
 						return poison(ctx, self)
 					})
 					send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "poison"})
-					time.Sleep(10 * time.Minute)
+					<-time.After(10 * time.Minute)
 					others := 0
 					if way == "itself" {
 						others = 1 // the turn that sends the message
@@ -56,7 +56,7 @@ func TestFailingMessagesBecomeDeadLetters(t *testing.T) {
 func TestPausesBetweenFailedActivations(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
 		target := w.counterOn(0, owner, "target")
-		time.Sleep(time.Minute) // the actor leaves memory
+		<-time.After(time.Minute) // the actor leaves memory
 		tries := 0
 		w.hook = func(context.Context, *cajun.Self) error {
 			tries++
@@ -69,7 +69,7 @@ func TestPausesBetweenFailedActivations(t *testing.T) {
 		if err := target.NoteSure(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		if tries < 3 {
 			t.Errorf("the runtime tried to activate the actor %d times, want at least 3", tries)
 		}
@@ -107,7 +107,7 @@ func TestLargestMessage(t *testing.T) {
 					}
 				}
 				t.Logf("the largest accepted message has %d bytes of padding", len(r.Padding))
-				time.Sleep(10 * time.Minute)
+				<-time.After(10 * time.Minute)
 				if n := len(w.deadLetters(t)); n != 1 {
 					t.Errorf("there are %d dead letters, want 1", n)
 				}
@@ -134,7 +134,7 @@ func TestDeadLettersOfATimer(t *testing.T) {
 		if err := cajun.Schedule(testContext(t), a.NoteSure, &probev1.AddRequest{Amount: 1, Script: "poison"}, cajun.Timer{Name: "t", Every: time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep((cajun.MaxInbox + 100) * 2 * time.Second)
+		<-time.After((cajun.MaxInbox + 100) * 2 * time.Second)
 		if n := len(w.deadLetters(t)); n <= cajun.MaxInbox {
 			t.Errorf("there are %d dead letters, and the inbox has %d places", n, cajun.MaxInbox)
 		}
@@ -172,7 +172,7 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 						return nil
 					})
 					send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "calls and fails"})
-					time.Sleep(5 * time.Minute)
+					<-time.After(5 * time.Minute)
 					w.hasSoon(t, b, 0)
 					letters := w.deadLetters(t)
 					if len(letters) != 1 {
@@ -182,7 +182,7 @@ func TestFailedMessageHandlerUndoesCalls(t *testing.T) {
 					if err := w.Node(0).Resend(testContext(t), letters[0]); err != nil {
 						t.Fatal(err)
 					}
-					time.Sleep(time.Minute)
+					<-time.After(time.Minute)
 					w.hasSoon(t, target, 1)
 					w.hasSoon(t, b, 1)
 				})
@@ -206,7 +206,7 @@ func TestHangingReceiversBlockNoOthers(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sending("well", 1)
 		began := time.Now()
 		if _, err := counterFrom(w.Node(0), "sender").Add(testContext(t), &probev1.AddRequest{Script: "send"}); err != nil {

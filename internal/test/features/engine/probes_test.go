@@ -54,7 +54,7 @@ func (w *probes) skip(d time.Duration) {
 		w.Must(actors.Clock.AdvanceTo(w.TB.Context(), end))
 		actors.KeepUp()
 	}
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 }
 
 // echoOn returns an echo on node owner, which the test calls through node from. Different names return different

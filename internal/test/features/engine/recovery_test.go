@@ -127,7 +127,7 @@ func testRestoredMetadata(t *testing.T, restore func(*testing.T, *memmeta.Store,
 		defer n.Close()
 		nodes = append(nodes, n)
 	}
-	time.Sleep(5 * time.Minute)
+	<-time.After(5 * time.Minute)
 	for i := range restoredActors {
 		key := fmt.Sprint("a", i)
 		if timer, message := after.runsOf(key), after.runsOf("to-"+key); timer != 1 || message != 1 {

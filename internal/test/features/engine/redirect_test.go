@@ -66,7 +66,7 @@ func TestRedirectToOwnNodeKeepsBackoff(t *testing.T) {
 		echoed := async(func() (any, error) { return other.Echo(testContext(t), &probev1.EchoRequest{Text: "busy"}) })
 		receive(t, "the busy handler", busy.entered)
 		drained := async(func() (any, error) { return nil, w.Node(1).Drain(testContext(t)) })
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		if w.Owner(pid) != 0 {
 			t.Fatal("the actor has not moved to the caller's node")
 		}

@@ -89,7 +89,7 @@ func TestNestedCallKeepsItsID(t *testing.T) {
 		if err := counterFrom(w.Node(0), "a").NoteSure(testContext(t), &probev1.AddRequest{Script: "put"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		if attempts != 3 || len(ids) != 1 {
 			t.Errorf("%d attempts have made calls with the IDs %v", attempts, ids)
 		}
@@ -104,7 +104,7 @@ func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
 		w := startProbes(t, 2, cajun.Host(kind, func(self *cajun.Self) (*cajun.Self, error) { return self, nil },
 			cajun.Handle(pay, func(_ *cajun.Self, _ context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
 				if r.GetText() == "block" {
-					time.Sleep(20 * time.Second)
+					<-time.After(20 * time.Second)
 				}
 				return &probev1.EchoReply{}, nil
 			})))
@@ -124,11 +124,11 @@ func TestRefusedRetrySaysThatTheCallMayHaveRun(t *testing.T) {
 		defer calls.Wait()
 		for _, text := range []string{"block", "wait"} {
 			calls.Go(func() { _ = call(owner, text) })
-			time.Sleep(100 * time.Millisecond)
+			<-time.After(100 * time.Millisecond)
 		}
 		w.Lose(other, owner)
 		calls.Go(func() {
-			time.Sleep(100 * time.Millisecond)
+			<-time.After(100 * time.Millisecond)
 			w.Heal()
 		})
 

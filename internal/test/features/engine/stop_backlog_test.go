@@ -33,7 +33,7 @@ func TestLastHostRunsOneWayCallsAfterTheirDeadline(t *testing.T) {
 		defer cancel()
 
 		s.note(ctx, s.Client(), b.calls)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		s.wantDrained(s.drain(0, time.Minute))
 		s.wantAll()
 	})
@@ -43,10 +43,10 @@ func TestBacklogOfTheLastHostGoesToANewHost(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
 		s := newSeries(t, 1, 200*time.Millisecond)
 		s.note(t.Context(), s.Client(), 200)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		drained := s.drain(0, 30*time.Second)
 
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 		s.Add()
 		s.wantDrained(drained)
 		s.wantAll()
@@ -69,7 +69,7 @@ func TestQueuedCallAtTheLastHostIsNotExecuted(t *testing.T) {
 			ctx, request := s.next(cajun.WithLevel(t.Context(), level))
 			calls = append(calls, async(func() (*probev1.EchoReply, error) { return roomyCall.Call(ctx, pid, request) }))
 		}
-		time.Sleep(wait)
+		<-time.After(wait)
 		s.wantDrained(s.drain(0, 30*time.Second))
 
 		for i, call := range calls {
@@ -97,12 +97,12 @@ func TestStopWarnsOfCancelledHandlers(t *testing.T) {
 	inBubbles(t, stops, func(t *testing.T, stop stop) {
 		s := newSeries(t, 1, 8*time.Second)
 		s.note(t.Context(), s.Client(), 1)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		stop.run(s)
 
 		if got := linesWith(s.log, "was cancelled", "the handler Note"); len(got) != stop.warnings {
 			t.Errorf("want %d warnings: %q", stop.warnings, got)
 		}
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 	})
 }

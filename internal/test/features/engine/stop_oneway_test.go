@@ -122,7 +122,7 @@ func (s *series) wantDrained(result <-chan error) {
 // wantAll checks that each call has run once and in order, and that no node has warned of a loss. It returns the runs.
 func (s *series) wantAll() []seriesRun {
 	s.Helper()
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 
 	s.lock.Lock()
 	defer s.lock.Unlock()
@@ -169,7 +169,7 @@ func TestOneWayCallsGoToTheNextOwner(t *testing.T) {
 		deadline, _ := ctx.Deadline()
 
 		s.note(ctx, from, 10)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		drained := s.drain(0, 30*time.Second)
 		s.call(ctx, from)
 		s.wantDrained(drained)
@@ -200,9 +200,9 @@ func TestOneWayCallsDuringHandovers(t *testing.T) {
 		s.Faults(faults)
 
 		drained := async(func() (bool, error) {
-			time.Sleep(100 * time.Millisecond)
+			<-time.After(100 * time.Millisecond)
 			first := s.drain(0, 30*time.Second)
-			time.Sleep(time.Duration(faults.Seed%10) * 30 * time.Millisecond)
+			<-time.After(time.Duration(faults.Seed%10) * 30 * time.Millisecond)
 			second := s.drain(1, 30*time.Second)
 			return true, errors.Join(<-first, <-second)
 		})
@@ -211,7 +211,7 @@ func TestOneWayCallsDuringHandovers(t *testing.T) {
 			if i%100 == 99 {
 				s.call(t.Context(), client)
 			}
-			time.Sleep(2 * time.Millisecond)
+			<-time.After(2 * time.Millisecond)
 		}
 
 		if err := (<-drained).err; err != nil {
@@ -241,12 +241,12 @@ func TestOneWayCallsFollowAMoveForBalance(t *testing.T) {
 			}
 		}
 		w.Add()
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		if !slices.ContainsFunc(pids, func(pid cajun.Pid) bool { return w.Owner(pid) == 1 }) {
 			t.Fatal("no actor has moved while its calls waited")
 		}
 
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		for _, pid := range pids {
 			if runs := w.runsOf(key(pid)); runs != 20 {
 				t.Errorf("%v has handled %d of 20 calls", pid, runs)
@@ -271,7 +271,7 @@ func TestCallInADrainFollowsOneWayCalls(t *testing.T) {
 			called := async(func() (*probev1.EchoReply, error) {
 				return caller.Echo(t.Context(), &probev1.EchoRequest{Text: "send"})
 			})
-			time.Sleep(100 * time.Millisecond)
+			<-time.After(100 * time.Millisecond)
 			s.wantDrained(s.drain(0, 30*time.Second))
 			if err := (<-called).err; err != nil {
 				t.Fatal(err)
@@ -299,12 +299,12 @@ func TestOneWayCallsWithoutANextOwnerRunBeforeTheStop(t *testing.T) {
 	inBubbles(t, delays, func(t *testing.T, delay time.Duration) {
 		s := newSeries(t, 2, 200*time.Millisecond)
 		s.note(t.Context(), s.Client(), 10)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 
 		first := s.drain(0, 30*time.Second)
-		time.Sleep(delay)
+		<-time.After(delay)
 		second := s.drain(1, 30*time.Second)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		s.note(t.Context(), s.Client(), 3)
 		s.wantDrained(first)
 		s.wantDrained(second)
@@ -320,7 +320,7 @@ func TestDroppedOneWayCallsAreCounted(t *testing.T) {
 	inBubbles(t, stops, func(t *testing.T, stop func(*series)) {
 		s := newSeries(t, 1, 900*time.Millisecond)
 		s.note(t.Context(), s.Client(), 20)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		stop(s)
 
 		want := fmt.Sprintf("calls=%d", 20-s.runsOf(s.key))
@@ -334,12 +334,12 @@ func TestOneWayCallsStayAfterAFailedDrain(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
 		s := newSeries(t, 1, 2*time.Second)
 		s.note(t.Context(), s.Client(), 10)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		if err := <-s.drain(0, time.Second); err == nil {
 			t.Fatal("the drain has not failed")
 		}
 
-		time.Sleep(6 * time.Second)
+		<-time.After(6 * time.Second)
 		s.note(t.Context(), s.Client(), 1)
 		s.wantAll()
 	})

@@ -51,7 +51,7 @@ func TestRepliesOfTheLastHosts(t *testing.T) {
 		for _, check := range checks {
 			running = append(running, async(func() (bool, error) { check(); return true, nil }))
 		}
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		for i := range w.Size() {
 			running = append(running, async(func() (bool, error) { return true, runUntilSignal(w.Node(i)) }))
 		}
@@ -101,7 +101,7 @@ func TestRepeatJoinsItsCallInADrain(t *testing.T) {
 		})
 
 		stopped := async(func() (bool, error) {
-			time.Sleep(100 * time.Millisecond)
+			<-time.After(100 * time.Millisecond)
 			return true, runUntilSignal(w.Node(0))
 		})
 		wantReply(w, pid, guarantee.ExactlyOnce, 2*time.Second, nil)
@@ -123,7 +123,7 @@ func TestReplyOnASlowLinkAtTheStop(t *testing.T) {
 		})
 		receive(t, "the handler", held.entered)
 		stopped := async(func() (bool, error) { return true, runUntilSignal(w.Node(0)) })
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.Faults(link.Faults{Seed: 1, Delay: 3 * time.Second})
 		held.release()
 

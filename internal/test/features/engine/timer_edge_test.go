@@ -34,7 +34,7 @@ func TestTimerThatSetsItselfAgain(t *testing.T) {
 			t.Fatal(err)
 		}
 		const long = 3 * cajun.MaxHops
-		time.Sleep(long * time.Second)
+		<-time.After(long * time.Second)
 		if n := w.runsOf(key(a)); n < long*9/10 {
 			t.Errorf("the timer has called %d times in %d seconds", n, long)
 		}
@@ -53,7 +53,7 @@ func (s *lateAgendas) wrap(inner state.Store) state.Store {
 func (s *lateAgendas) agenda(ctx context.Context, id state.Shard, after string, limit int, next statetest.AgendaFunc) ([]state.Entry, error) {
 	page, err := next(ctx, id, after, limit)
 	if len(page) > 0 && s.late.Load() {
-		time.Sleep(3 * time.Second)
+		<-time.After(3 * time.Second)
 	}
 	return page, err
 }
@@ -72,14 +72,14 @@ func TestTimerSetDuringTakeover(t *testing.T) {
 			}
 		}
 		set(time.Hour)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		store.late.Store(true)
 		w.Kill(1)
 		if _, err := a.Get(testContext(t), &probev1.GetRequest{}); err != nil {
 			t.Fatal(err)
 		}
 		set(5 * time.Second)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		if n := w.runsOf(key(a)); n != 2 { // one run of Get and one call of the timer
 			t.Errorf("the handlers of the actor ran %d times, want 2", n)
 		}
@@ -110,7 +110,7 @@ func TestTimersOfHooks(t *testing.T) {
 		w.hook = func(ctx context.Context, self *cajun.Self) error {
 			return cajun.Schedule(ctx, counterFrom(self, self.Key()).Note, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "tick", After: time.Second})
 		}
-		time.Sleep(time.Minute) // the actor leaves memory
+		<-time.After(time.Minute) // the actor leaves memory
 		if _, err := pid.Add(ctx, &probev1.AddRequest{}); err != nil {
 			t.Error(err)
 		}
@@ -132,7 +132,7 @@ func TestTimerCallSendsMessage(t *testing.T) {
 		if err := cajun.Schedule(ctx, source.Note, &probev1.AddRequest{Amount: 1, Script: "send"}, cajun.Timer{Name: "tick", After: 500 * time.Millisecond}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(600 * time.Millisecond)
+		<-time.After(600 * time.Millisecond)
 		r, err := target.Get(ctx, &probev1.GetRequest{})
 		if err != nil || r.GetSum() != 1 {
 			t.Errorf("100 ms after the call of the timer, the receiver has %v, %v, want the sum 1", r, err)
@@ -153,7 +153,7 @@ func TestTimerOfActorWithLargeState(t *testing.T) {
 		if _, err := a.Add(testContext(t), &probev1.AddRequest{Labels: nearlyFull()}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(3 * time.Minute)
+		<-time.After(3 * time.Minute)
 		w.sumOf(t, a, 1)
 		w.sumOf(t, b, 1)
 	})
@@ -178,7 +178,7 @@ func TestLargeTimerOfActorWithLargeState(t *testing.T) {
 				if _, err := a.Add(testContext(t), &probev1.AddRequest{Labels: nearlyFull()}); err != nil {
 					t.Fatal(err)
 				}
-				time.Sleep(70 * time.Second) // ten seconds after the due time
+				<-time.After(70 * time.Second) // ten seconds after the due time
 				// Dead letters and runs, including the run of Add.
 				want := map[string][2]int{"fails": {1, 4}, "succeeds": {0, 2}}[how]
 				if got := [2]int{len(w.deadLetters(t)), w.runsOf(key(a))}; got != want {
@@ -218,7 +218,7 @@ func TestBusyActorsWithTimers(t *testing.T) {
 			}
 		}
 		w.Kill(1)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		n := 0
 		for i := range 600 {
 			e := probev1cajun.NewEchoPid(w.Node(0), fmt.Sprint("e", i))
@@ -227,12 +227,12 @@ func TestBusyActorsWithTimers(t *testing.T) {
 			go e.Echo(ctx, &probev1.EchoRequest{Text: "wait"})
 			n++
 		}
-		time.Sleep(10 * time.Minute)
+		<-time.After(10 * time.Minute)
 		c := counterFrom(w.Node(0), "c")
 		if err := cajun.Schedule(testContext(t), c.NoteSure, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "t", After: time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		r, err := c.Get(testContext(t), &probev1.GetRequest{})
 		if err != nil || r.GetSum() != 1 {
 			t.Errorf("a timer of one second has called %d times after a minute, want 1: %v", r.GetSum(), err)

@@ -81,7 +81,7 @@ func (m *manyTimers) passivate() {
 		self.Passivate()
 		return nil
 	}))
-	time.Sleep(time.Second)
+	<-time.After(time.Second)
 }
 
 func (m *manyTimers) fired() map[string]int64 {
@@ -98,9 +98,9 @@ func TestActivationReadsFewTimers(t *testing.T) {
 		m.passivate()
 		m.read.Store(0)
 		m.Kill(1)
-		time.Sleep(90 * time.Second)
+		<-time.After(90 * time.Second)
 		m.Must(m.set(t.Context(), 500, time.Second))
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 
 		fired := m.fired()
 		if len(fired) != 2 || fired["999"] != 1 || fired["500"] != 1 {
@@ -169,12 +169,12 @@ func TestUnreadTimersFireOnce(t *testing.T) {
 				_, err := neighbour.AddOnce(ctx, &probev1.AddRequest{Script: "other"})
 				m.Must(err)
 			}
-			time.Sleep(5 * time.Second)
+			<-time.After(5 * time.Second)
 		}
 
 		m.passivate()
 		m.failures.Store(3)
-		time.Sleep(2 * time.Hour)
+		<-time.After(2 * time.Hour)
 		fired := m.fired()
 		for name, calls := range want {
 			if fired[name] != calls {

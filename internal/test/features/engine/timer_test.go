@@ -45,7 +45,7 @@ func TestManyTimers(t *testing.T) {
 			})
 		}
 		setting.Wait()
-		time.Sleep(2 * time.Minute)                           // the actors leave memory
+		<-time.After(2 * time.Minute)                         // the actors leave memory
 		if now := runtime.NumGoroutine(); now > before+1000 { // two nodes keep up to 256 idle workers each
 			t.Errorf("%d goroutines run with %d waiting timers, but only %d without timers", now, timers, before)
 		}
@@ -93,18 +93,18 @@ func TestTimersOfHandlers(t *testing.T) {
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "set"}); err == nil {
 			t.Fatal("the call returned no error although its handler failed")
 		}
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		w.sumOf(t, a, 0)
 		w.sumOf(t, b, 0)
 		fail = false
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "set"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(4500 * time.Millisecond)
+		<-time.After(4500 * time.Millisecond)
 		if _, err := a.Add(ctx, &probev1.AddRequest{Script: "remove"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, a, 4)
 		w.sumOf(t, b, 4)
 		// A cluster that was started from a copy has the same due times, so the rest of the ID must differ.
@@ -141,12 +141,12 @@ func TestTimerCallChangesItsTimer(t *testing.T) {
 		if err := cajun.Schedule(ctx, a.Note, &probev1.AddRequest{Amount: 1, Script: "again"}, cajun.Timer{Name: "t"}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, a, 5)
 		if err := cajun.Schedule(ctx, a.Note, &probev1.AddRequest{Amount: 1, Script: "stop"}, cajun.Timer{Name: "u", Every: time.Second}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.sumOf(t, a, 6)
 	})
 }
@@ -159,17 +159,17 @@ func TestMissedTimerCalls(t *testing.T) {
 		if err := cajun.Schedule(testContext(t), a.NoteOnce, &probev1.AddRequest{Amount: 1}, cajun.Timer{Name: "t", After: time.Minute, Every: time.Minute}); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(150 * time.Second)
+		<-time.After(150 * time.Second)
 		w.sumOf(t, a, 2)
 		w.Kill(0)
 		w.Kill(1)
-		time.Sleep(10 * time.Minute)
+		<-time.After(10 * time.Minute)
 		w.Restart(0)
 		w.Restart(1)
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 		a = counterFrom(w.Node(0), key(a))
 		w.sumOf(t, a, 3) // 12 min 50 s after the start
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		w.sumOf(t, a, 4) // 13 min 20 s after the start
 	})
 }

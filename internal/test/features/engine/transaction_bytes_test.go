@@ -57,7 +57,7 @@ func (t *tap) trafficOf(f func()) (b traffic) {
 		}
 	})
 	f()
-	time.Sleep(time.Millisecond)
+	<-time.After(time.Millisecond)
 	t.watchSent(nil)
 	return b
 }
@@ -167,7 +167,7 @@ func TestBytesOfTransaction(t *testing.T) {
 		for i := range 250 { // all shards get their owners
 			s.wantSum(fmt.Sprint("actor ", i), 0)
 		}
-		time.Sleep(balanceTime)
+		<-time.After(balanceTime)
 		keys := []string{s.at(0, "root"), s.at(1, "first")}
 		for i := 0; len(keys) < 250; i++ { // each actor is on another node than the one before
 			if k := fmt.Sprint("actor ", i); s.Owner(counterFrom(s.Node(0), k)) == (len(keys)+len(keys)/5)%3 {

@@ -158,7 +158,7 @@ func TestCallerDiesDuringTransaction(t *testing.T) {
 				if got := receive(t, "the call ends", call); (got.err == nil) != (want == 1) {
 					t.Errorf("the call returned the wrong result: %v", got.err)
 				}
-				time.Sleep(10 * time.Second)
+				<-time.After(10 * time.Second)
 				for _, pid := range []probev1cajun.CounterPid{a, b, c} {
 					w.hasSoon(t, pid, want)
 				}
@@ -213,7 +213,7 @@ func TestDeadRootBlocksNoActor(t *testing.T) {
 		hot := w.counterOn(0, owner, "hot")
 		w.on("order", func(ctx context.Context, self *cajun.Self) error {
 			_, err := counterFrom(self, key(hot)).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
-			time.Sleep(10 * time.Millisecond)
+			<-time.After(10 * time.Millisecond)
 			return err
 		})
 		orders := make([]probev1cajun.CounterPid, 3)
@@ -222,7 +222,7 @@ func TestDeadRootBlocksNoActor(t *testing.T) {
 		}
 		var placed sync.WaitGroup
 		for _, order := range orders {
-			time.Sleep(time.Millisecond) // an older transaction in the queue would end the wait for a lock earlier
+			<-time.After(time.Millisecond) // an older transaction in the queue would end the wait for a lock earlier
 			placed.Go(func() {
 				if _, err := order.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "order"}); err != nil {
 					t.Error(err)
@@ -263,7 +263,7 @@ func TestParticipantLeaves(t *testing.T) {
 						}
 					}
 					called <- struct{}{}
-					time.Sleep(3 * time.Second)
+					<-time.After(3 * time.Second)
 					_, err := counterFrom(self, key(b)).AddOnce(ctx, &probev1.AddRequest{Amount: 10})
 					return err
 				})
@@ -374,7 +374,7 @@ func TestHandlerContinuesAfterTimeout(t *testing.T) {
 			t.Error(err)
 		}
 		gate.release()
-		time.Sleep(10 * time.Millisecond)
+		<-time.After(10 * time.Millisecond)
 		w.hasSoon(t, a, 1)
 		w.hasSoon(t, b, 0)
 		w.hasSoon(t, c, 1)
@@ -424,7 +424,7 @@ func TestLateCallOfTransaction(t *testing.T) {
 		}
 		tap.watch(nil)
 		tap.inject(two, one, link.Frame{Request: late})
-		time.Sleep(1100 * time.Millisecond) // b asks for the result after a second
+		<-time.After(1100 * time.Millisecond) // b asks for the result after a second
 		w.hasSoon(t, a, 1)
 		w.hasSoon(t, b, 0)
 	})
@@ -490,7 +490,7 @@ func TestDeadlineAfterCrash(t *testing.T) {
 		})
 		receive(t, "b was called", called)
 		w.Kill(1)
-		time.Sleep(3 * time.Minute)
+		<-time.After(3 * time.Minute)
 		if r := receive(t, "the call returns", call); r.err != nil {
 			t.Error(r.err)
 		}
@@ -518,7 +518,7 @@ func TestVeryLateDeadline(t *testing.T) {
 		call := async(func() (*probev1.AddReply, error) {
 			return a.AddOnce(ctx, &probev1.AddRequest{Amount: 1, Script: "chain"})
 		})
-		time.Sleep(time.Hour)
+		<-time.After(time.Hour)
 		select {
 		case r := <-call:
 			wantOutcome(t, r.err, guarantee.NotCommitted)

@@ -23,7 +23,7 @@ import (
 func (w *probes) wantAnswers(t *testing.T, pid probev1cajun.CounterPid) {
 	t.Helper()
 	w.Advance(30 * time.Minute)
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 	if _, err := pid.Add(testContext(t), &probev1.AddRequest{}); err != nil {
 		t.Errorf("%s does not answer: %v; its handler ran %d times", pid, err, w.runsOf(key(pid)))
 	}

@@ -32,7 +32,7 @@ func TestParticipantWaitsForItsMessage(t *testing.T) {
 					return err
 				}
 			}
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			return errRehearsed
 		})
 		if _, err := b.AddOnce(ctx, &probev1.AddRequest{Script: "send"}); err != nil {
@@ -102,7 +102,7 @@ func TestMessageGrowsOlder(t *testing.T) {
 				if _, err := counterFrom(self, key(to)).AddOnce(ctx, &probev1.AddRequest{Amount: 1000}); err != nil {
 					return err
 				}
-				time.Sleep(30 * time.Millisecond)
+				<-time.After(30 * time.Millisecond)
 			}
 			return nil
 		})
@@ -120,7 +120,7 @@ func TestMessageGrowsOlder(t *testing.T) {
 							if _, err := counterFrom(w.Node(i%3), key(to)).AddOnce(ctx, &probev1.AddRequest{Amount: 1}); err != nil {
 								return err
 							}
-							time.Sleep(3 * time.Millisecond)
+							<-time.After(3 * time.Millisecond)
 						}
 						return nil
 					})

@@ -23,7 +23,7 @@ func TestOppositeCalls(t *testing.T) {
 		b := w.counterOn(0, owner, "b")
 		for name, pid := range map[string]string{"toA": key(a), "toB": key(b)} {
 			w.on(name, func(ctx context.Context, self *cajun.Self) error {
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				_, err := counterFrom(self, pid).AddOnce(ctx, &probev1.AddRequest{Amount: 1})
 				return err
 			})
@@ -85,7 +85,7 @@ func TestDeadlockWithTwoMessages(t *testing.T) {
 		c := w.counterOn(0, 0, "c")
 		ctx := testContext(t)
 		w.on("to a", func(ctx context.Context, self *cajun.Self) error {
-			time.Sleep(50 * time.Millisecond)
+			<-time.After(50 * time.Millisecond)
 			return counterFrom(self, key(a)).NoteOnce(ctx, &probev1.AddRequest{Amount: 1})
 		})
 		w.on("to b", func(ctx context.Context, self *cajun.Self) error {
@@ -104,15 +104,15 @@ func TestDeadlockWithTwoMessages(t *testing.T) {
 			}
 			return err
 		})
-		w.on("pause", func(context.Context, *cajun.Self) error { time.Sleep(200 * time.Millisecond); return nil })
+		w.on("pause", func(context.Context, *cajun.Self) error { <-time.After(200 * time.Millisecond); return nil })
 		busy := async(func() (*probev1.AddReply, error) { return b.AddOnce(ctx, &probev1.AddRequest{Script: "to a"}) })
-		time.Sleep(10 * time.Millisecond)
+		<-time.After(10 * time.Millisecond)
 		if _, err := a.AddOnce(ctx, &probev1.AddRequest{Script: "to b"}); err != nil {
 			t.Fatal(err)
 		}
 		_, _ = a.AddOnce(ctx, &probev1.AddRequest{Script: "chain"})
 		receive(t, "the call of b returns", busy)
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		w.sumOf(t, a, 11)
 		w.sumOf(t, b, want)
 		w.sumOf(t, c, 1)
@@ -128,7 +128,7 @@ func TestOppositeMessagesWithCalls(t *testing.T) {
 		var sent sync.WaitGroup
 		for i, other := range []int{1, 0} {
 			w.on(fmt.Sprint("send", i), func(ctx context.Context, self *cajun.Self) error {
-				time.Sleep(50 * time.Millisecond) // until both handlers run
+				<-time.After(50 * time.Millisecond) // until both handlers run
 				return counterFrom(self, key(pids[other])).NoteOnce(ctx, &probev1.AddRequest{Amount: 1, Script: fmt.Sprint("back", other)})
 			})
 			w.chain(fmt.Sprint("back", i), step{pids[other], &probev1.AddRequest{Amount: 10}})
@@ -139,7 +139,7 @@ func TestOppositeMessagesWithCalls(t *testing.T) {
 			})
 		}
 		sent.Wait()
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		for _, pid := range pids {
 			w.sumOf(t, pid, 11)
 		}
@@ -176,7 +176,7 @@ func TestWaitingIsNoFailedAttempt(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		if l := w.deadLetters(t); len(l) > 0 {
 			t.Errorf("the message became a dead letter: %+v", l)
 		}

@@ -63,14 +63,14 @@ func (s *scene) anywhere(n int) (keys []string) {
 		s.wantSum(keys[i], 0)
 		s.forget(keys[i])
 	}
-	time.Sleep(balanceTime)
+	<-time.After(balanceTime)
 	return keys
 }
 
 // teach lets node 0 learn that the handlers of s.add call no actors.
 func (s *scene) teach() {
 	s.allSucceed(time.Second, func() error { return s.atomically(0, s.adding("teacher", 1)) })
-	time.Sleep(balanceTime)
+	<-time.After(balanceTime)
 }
 
 // wantRounds checks that a transaction succeeds, and takes as long as this many handlers after each other.
@@ -301,7 +301,7 @@ func TestErrgroupEndsCalls(t *testing.T) {
 	inBothWays(t, 3, func(t *testing.T, s *scene, transact func(body) error) {
 		keys := s.anywhere(4)
 		waits := func(ctx context.Context, _ cajun.Caller) error { <-ctx.Done(); return ctx.Err() }
-		fails := func(context.Context, cajun.Caller) error { time.Sleep(work); return errRehearsed }
+		fails := func(context.Context, cajun.Caller) error { <-time.After(work); return errRehearsed }
 		s.teach()
 		began := time.Now()
 		err := transact(func(ctx context.Context, from cajun.Caller) error {
@@ -335,7 +335,7 @@ func TestHandlerLeavesParallelCalls(t *testing.T) {
 					}
 				})
 			}
-			time.Sleep(time.Millisecond)
+			<-time.After(time.Millisecond)
 			return s.add(ctx, from, keys[0], 1, nil)
 		})
 		stray.Wait()
@@ -356,7 +356,7 @@ func TestStorerBesideLocalCall(t *testing.T) {
 		calls := []body{s.calling(x, takes(time.Millisecond)), s.calling(local, takes(time.Millisecond))}
 		for range 2 {
 			s.allSucceed(time.Second, s.addAfter(0, x, 10), s.addAfter(0, local, 10), s.addAfter(time.Millisecond, local, 100), func() error {
-				time.Sleep(2 * time.Millisecond)
+				<-time.After(2 * time.Millisecond)
 				return s.add(testContext(t), s.Node(0), root, 0, beside(calls...))
 			})
 			slices.Reverse(calls)
@@ -428,7 +428,7 @@ func TestTenCalls(t *testing.T) {
 						return g.Wait()
 					})
 				})
-				time.Sleep(10 * time.Millisecond) // until the actors are free
+				<-time.After(10 * time.Millisecond) // until the actors are free
 			}
 			return took / rounds
 		}
@@ -486,7 +486,7 @@ func TestEffectsOfParallelCalls(t *testing.T) {
 		s.wantRounds(2, func(b body) error { return s.atomically(0, b) }, beside(
 			s.calling(keys[0], each(effects("first"), nests)), s.calling(keys[1], each(effects("stopped"), nests)),
 			s.calling(keys[2], each(effects("slow"), takes(2*work))), s.calling(keys[3], each(effects("quick"), takes(work)))))
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		s.wantSum(keys[5], 44)
 		var got []string
 		for len(store.stored) > 0 {
@@ -503,7 +503,7 @@ type guest struct{ state *staffv1.Person }
 
 func (g guest) Set(_ context.Context, p *staffv1.Person) (*emptypb.Empty, error) {
 	g.state.Desk = p.GetDesk()
-	time.Sleep(work)
+	<-time.After(work)
 	return new(emptypb.Empty), nil
 }
 
@@ -522,7 +522,7 @@ func TestUniqueValuesOfParallelCalls(t *testing.T) {
 		}
 		transact := func(b body) error { return s.atomically(0, b) }
 		s.allSucceed(time.Second, func() error { return transact(seats(1, 2, 3)) })
-		time.Sleep(balanceTime)
+		<-time.After(balanceTime)
 		s.wantRounds(1, transact, seats(2, 3, 1))
 		if err := transact(seats(4, 4)); connect.CodeOf(err) != connect.CodeAlreadyExists {
 			t.Errorf("two calls have taken one value, and the transaction has returned %v", err)

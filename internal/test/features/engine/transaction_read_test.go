@@ -70,7 +70,7 @@ func TestReaderOfBusyActors(t *testing.T) {
 // transfer returns a function that moves 5 from a to b after 20 ms.
 func (s *scene) transfer(a, b string) func() error {
 	return func() error {
-		time.Sleep(20 * time.Millisecond)
+		<-time.After(20 * time.Millisecond)
 		return s.atomically(0, func(ctx context.Context, from cajun.Caller) error {
 			return errors.Join(s.add(ctx, from, a, -5, nil), s.add(ctx, from, b, 5, nil))
 		})
@@ -81,7 +81,7 @@ func (s *scene) transfer(a, b string) func() error {
 func (s *scene) auditing(a, b string, wrong body) body {
 	return func(ctx context.Context, from cajun.Caller) error {
 		x, errA := s.read(ctx, from, a, nil)
-		time.Sleep(100 * time.Millisecond)
+		<-time.After(100 * time.Millisecond)
 		y, errB := s.read(ctx, from, b, nil)
 		if err := errors.Join(errA, errB); err != nil || x+y == 0 {
 			return err
@@ -113,7 +113,7 @@ func TestHalfTransactionPanicsInCall(t *testing.T) {
 		s.allSucceed(time.Second, func() error {
 			return transact(func(ctx context.Context, from cajun.Caller) error {
 				sum, err := s.read(ctx, from, a, nil)
-				time.Sleep(100 * time.Millisecond)
+				<-time.After(100 * time.Millisecond)
 				if sum == 0 { // b has got the money by now
 					_, err = s.read(ctx, from, b, panics)
 				}
@@ -134,7 +134,7 @@ func TestUnstoredChangePanics(t *testing.T) {
 				_, err := s.read(ctx, from, x, nil)
 				runs++
 				if runs == 1 {
-					time.Sleep(30 * time.Millisecond) // x changes meanwhile
+					<-time.After(30 * time.Millisecond) // x changes meanwhile
 				}
 				return err
 			})
@@ -162,7 +162,7 @@ func TestHalfTransactionFailsNoMessage(t *testing.T) {
 			return counterFrom(s.Node(0), root).NoteSlow(cajun.WithLevel(testContext(t), guarantee.ExactlyOnce),
 				&probev1.AddRequest{Amount: 1, Script: s.script(audit)})
 		}, s.transfer(a, b))
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		s.wantSum(root, 1)
 	})
 }
@@ -328,7 +328,7 @@ func (s *conflictStore) wrap(inner state.Store) state.Store {
 func (s *conflictStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
 	for _, c := range commits {
 		if c.Actor.Key == "x" && s.isRefusing.Load() {
-			time.Sleep(time.Millisecond)
+			<-time.After(time.Millisecond)
 			return &state.ConflictError{Actor: c.Actor}
 		}
 	}
@@ -343,12 +343,12 @@ func TestRefusedTaskPauses(t *testing.T) {
 		s.allSucceed(time.Second, func() error {
 			return counterFrom(s.Node(0), "root").NoteOnce(testContext(t), &probev1.AddRequest{Script: s.script(s.adding("x", 1))})
 		})
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		store.isRefusing.Store(false)
 		if runs := s.runsOf("root"); runs > 30 {
 			t.Errorf("the handler has run %d times in a second", runs)
 		}
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		s.wantSum("x", 1)
 	}, cajun.WithState(store.wrap(memstate.New())))
 }
@@ -373,7 +373,7 @@ func TestOneWayCallRunsAgain(t *testing.T) {
 			if err := counterFrom(s.Node(0), root).Note(testContext(t), &probev1.AddRequest{Amount: 1, Script: script}); err != nil {
 				t.Fatal(err)
 			}
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 		}
 		s.wantSum(root, calls)
 	})

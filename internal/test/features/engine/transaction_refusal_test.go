@@ -57,7 +57,7 @@ func (s *refusingStore) chance(n int) bool {
 }
 
 func (s *refusingStore) commit(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
-	time.Sleep(3 * time.Millisecond)
+	<-time.After(3 * time.Millisecond)
 	if err := s.store.Limits().Check(commits); err != nil {
 		panic(err)
 	}
@@ -131,7 +131,7 @@ func TestRefusalsAtRandom(t *testing.T) {
 						return booking{&archive{self, s, probev1cajun.NewShelfCollections(self)}}, nil
 					}, noBookingWork{}))
 				turns, statements := bookAtRandom(t, c, seed, store.hasFaults)
-				time.Sleep(time.Minute) // for the messages
+				<-time.After(time.Minute) // for the messages
 				for key, n := range turns {
 					got, err := probev1cajun.NewShelfPid(c.Client(), key).Read(t.Context(), new(probev1.ShelfRequest))
 					if want := fmt.Sprintf("note=%s lines=%d last=%d recent=0", strings.Repeat("n", n), n, n); err != nil || got.GetText() != want {
@@ -210,7 +210,7 @@ func TestRefusalOfTurnThatFollows(t *testing.T) {
 			return func() error { return s.add(testContext(t), s.Node(0), root, 1, b) }
 		}
 		s.allSucceed(time.Second, turn(s.adding(far, 1)))
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		errs, _ := together(turn(nil), turn(s.adding(far, 10)), turn(func(ctx context.Context, from cajun.Caller) error {
 			return errors.Join(s.add(ctx, from, far, 100, nil), actor.Execute(ctx, state.Statement{SQL: "bad"}))
 		}))

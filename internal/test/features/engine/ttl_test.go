@@ -72,7 +72,7 @@ func TestTTL(t *testing.T) {
 			t.Fatal(err)
 		}
 		for n := range 12 {
-			time.Sleep(ttl / 3)
+			<-time.After(ttl / 3)
 			if sum("read") != 1 {
 				t.Fatal("an actor was deleted although it was read")
 			}
@@ -85,13 +85,13 @@ func TestTTL(t *testing.T) {
 				c.Crash(1 + n%2)
 			}
 		}
-		time.Sleep(ttl / 4)
+		<-time.After(ttl / 4)
 		if got := sum("timer"); got != 2 {
 			t.Errorf("the actor with a timer has the sum %d", got)
 		}
 		last := time.Now()
 		for len(listed()) > 0 {
-			time.Sleep(time.Minute)
+			<-time.After(time.Minute)
 			if since := time.Since(last); since > 2*ttl {
 				t.Fatalf("after %v these actors are stored: %v", since, listed())
 			}
@@ -131,12 +131,12 @@ func TestCallsAtTTL(t *testing.T) {
 					return r.GetSum()
 				}
 				add()
-				time.Sleep(ttl + time.Duration(n)*ttl/16/12)
+				<-time.After(ttl + time.Duration(n)*ttl/16/12)
 				sum := add()
 				if sum == 1 {
 					deleted.Add(1)
 				}
-				time.Sleep(ttl - time.Second)
+				<-time.After(ttl - time.Second)
 				if next := add(); next != sum+1 {
 					t.Errorf("the sum was %d and then %d: an actor was deleted after %v", sum, next, ttl-time.Second)
 				}
@@ -213,12 +213,12 @@ func TestNewTTL(t *testing.T) {
 	inReleases(t, func(r *releases) {
 		r.deploy(0)
 		r.fill()
-		time.Sleep(2 * ttl)
+		<-time.After(2 * ttl)
 		r.wantStored(10, "without a ttl")
 		r.deploy(ttl)
-		time.Sleep(ttl / 2)
+		<-time.After(ttl / 2)
 		r.wantStored(10, "before the end of the ttl")
-		time.Sleep(ttl)
+		<-time.After(ttl)
 		r.wantStored(0, "after the ttl")
 	})
 }
@@ -229,13 +229,13 @@ func TestTTLBeginsWithEachAddition(t *testing.T) {
 	inReleases(t, func(r *releases) {
 		r.deploy(ttl)
 		r.fill()
-		time.Sleep(ttl / 10)
+		<-time.After(ttl / 10)
 		r.deploy(0)
-		time.Sleep(2 * ttl)
+		<-time.After(2 * ttl)
 		r.deploy(ttl)
-		time.Sleep(ttl / 2)
+		<-time.After(ttl / 2)
 		r.wantStored(10, "before the end of the second ttl")
-		time.Sleep(ttl)
+		<-time.After(ttl)
 		r.wantStored(0, "after the second ttl")
 	})
 }
@@ -245,11 +245,11 @@ func TestNewIndexIsNoUse(t *testing.T) {
 	inReleases(t, func(r *releases) {
 		r.deploy(ttl)
 		r.fill()
-		time.Sleep(ttl * 8 / 10)
+		<-time.After(ttl * 8 / 10)
 		r.deploy(ttl, rpc.Index{Name: "1:int"})
-		time.Sleep(ttl / 10)
+		<-time.After(ttl / 10)
 		r.wantStored(10, "before the end of the ttl")
-		time.Sleep(ttl * 4 / 10)
+		<-time.After(ttl * 4 / 10)
 		r.wantStored(0, "after the ttl")
 	})
 }

@@ -113,7 +113,7 @@ func TestUnstorableResults(t *testing.T) {
 						if took := time.Since(began); took > time.Second {
 							t.Errorf("the call took %v, want at most 1s", took)
 						}
-						time.Sleep(10 * time.Second)
+						<-time.After(10 * time.Second)
 						if n := w.runsOf(key(a)); n != 1 {
 							t.Errorf("the handler ran %d times, want 1", n)
 						}
@@ -205,7 +205,7 @@ func TestUnstorableResultsFailNoOtherCalls(t *testing.T) {
 						} else {
 							innocent = append(innocent, async(func() (*probev1.AddReply, error) { return a.Add(testContext(t), &probev1.AddRequest{Amount: 1}) }))
 						}
-						time.Sleep(time.Millisecond)
+						<-time.After(time.Millisecond)
 					}
 					gate.release()
 					for _, c := range append(innocent, first) {

@@ -83,9 +83,9 @@ func TestStoreRefusesCommit(t *testing.T) {
 					return err
 				}
 				guilty := async(func() (struct{}, error) { return struct{}{}, once() })
-				time.Sleep(time.Millisecond)
+				<-time.After(time.Millisecond)
 				second := async(func() (*probev1.AddReply, error) { return a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 1}) })
-				time.Sleep(time.Millisecond)
+				<-time.After(time.Millisecond)
 				gate.release()
 				for _, c := range []<-chan answer[*probev1.AddReply]{first, second} {
 					if r := receive(t, "another call", c); r.err != nil {
@@ -127,7 +127,7 @@ func TestStoreRefusesCommitUnderLoad(t *testing.T) {
 		var innocent []<-chan answer[*probev1.AddReply]
 		w.on("poison", func(context.Context, *cajun.Self) error {
 			innocent = append(innocent, async(func() (*probev1.AddReply, error) { return a.AddSure(t.Context(), &probev1.AddRequest{Amount: 1}) }))
-			time.Sleep(time.Millisecond) // until the call is in the mailbox
+			<-time.After(time.Millisecond) // until the call is in the mailbox
 			return nil
 		})
 		_, err := a.AddOnce(testContext(t), &probev1.AddRequest{Amount: 100, Script: "poison", Labels: map[string]int64{"poison": 1}})
@@ -224,7 +224,7 @@ func TestRetriesHavePauses(t *testing.T) {
 						if request == "commit" {
 							store.commit.Store(&refuse)
 						} else {
-							time.Sleep(10 * time.Second) // the actors leave memory
+							<-time.After(10 * time.Second) // the actors leave memory
 							store.load.Store(&refuse)
 						}
 						if _, err := other.Add(ctx, &probev1.AddRequest{Script: "send"}); err != nil {
@@ -236,11 +236,11 @@ func TestRetriesHavePauses(t *testing.T) {
 						for _, name := range []string{"message", "sent", "timer"} { // this call comes after the message
 							async(func() (*probev1.AddReply, error) { return pids[name].AddSure(ctx, &probev1.AddRequest{Amount: 1}) })
 						}
-						time.Sleep(time.Minute) // the first attempts have short pauses
+						<-time.After(time.Minute) // the first attempts have short pauses
 						for minute := range 3 {
 							runs := len(w.calls())
 							requests := store.requests.Load()
-							time.Sleep(time.Minute)
+							<-time.After(time.Minute)
 							runs, requests = len(w.calls())-runs, store.requests.Load()-requests
 							if runs > mostRuns || requests > mostRequests {
 								t.Errorf("minute %d: %d runs of handlers and %d requests to the store, want at most %d and %d",

@@ -36,7 +36,7 @@ func burst(t *testing.T, n int, f func(t *testing.T, c *crowd)) {
 func TestBurstUsesAllProcessors(t *testing.T) {
 	const actors, work = 500, 80 * time.Microsecond
 	burst(t, actors, func(t *testing.T, c *crowd) {
-		c.on("work", func(context.Context, *cajun.Self) error { time.Sleep(work); return nil })
+		c.on("work", func(context.Context, *cajun.Self) error { <-time.After(work); return nil })
 		began := time.Now()
 		var calls sync.WaitGroup
 		for i := range actors {
@@ -55,7 +55,7 @@ func TestBurstUsesAllProcessors(t *testing.T) {
 func TestManyNewBlockedTurns(t *testing.T) {
 	const actors = 2000
 	burst(t, actors, func(t *testing.T, c *crowd) {
-		c.on("sleep", func(context.Context, *cajun.Self) error { time.Sleep(time.Second); return nil })
+		c.on("sleep", func(context.Context, *cajun.Self) error { <-time.After(time.Second); return nil })
 		var calls sync.WaitGroup
 		for i := range actors {
 			if i%20 > 0 {
@@ -67,7 +67,7 @@ func TestManyNewBlockedTurns(t *testing.T) {
 					}
 				})
 			}
-			time.Sleep(2 * time.Microsecond)
+			<-time.After(2 * time.Microsecond)
 		}
 		calls.Wait()
 	})
@@ -76,7 +76,7 @@ func TestManyNewBlockedTurns(t *testing.T) {
 // slowStore returns a state store that delays each commit.
 func slowStore(inner state.Store, pause time.Duration) state.Store {
 	return statetest.Wrap(inner, statetest.Hooks{Commit: func(ctx context.Context, commits []state.Commit, next statetest.CommitFunc) error {
-		time.Sleep(pause)
+		<-time.After(pause)
 		return next(ctx, commits)
 	}})
 }
@@ -92,7 +92,7 @@ func TestCommitDelaysNoOtherActors(t *testing.T) {
 			}
 		}
 		entered := make(chan struct{})
-		c.on("read", func(context.Context, *cajun.Self) error { close(entered); time.Sleep(period / 20); return nil })
+		c.on("read", func(context.Context, *cajun.Self) error { close(entered); <-time.After(period / 20); return nil })
 		read := async(func() (*probev1.AddReply, error) { return a.Get(ctx, &probev1.GetRequest{Script: "read"}) })
 		<-entered
 		write := async(func() (*probev1.AddReply, error) { return a.Add(ctx, &probev1.AddRequest{}) })

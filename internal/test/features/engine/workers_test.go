@@ -73,7 +73,7 @@ func TestBlockedTurn(t *testing.T) {
 // TestManyBlockedTurns checks that many blocking turns run at the same time, and not one after the other.
 func TestManyBlockedTurns(t *testing.T) {
 	shared(t, func(t *testing.T, c *crowd) {
-		c.on("sleep", func(context.Context, *cajun.Self) error { time.Sleep(time.Second); return nil })
+		c.on("sleep", func(context.Context, *cajun.Self) error { <-time.After(time.Second); return nil })
 		c.others(t, "sleep", time.Second+2*period)
 	})
 }
@@ -116,7 +116,7 @@ func TestGoexitOnSharedWorker(t *testing.T) {
 		entered := make(chan struct{})
 		c.on("exit", func(context.Context, *cajun.Self) error {
 			close(entered)
-			time.Sleep(period / 2)
+			<-time.After(period / 2)
 			runtime.Goexit()
 			return nil
 		})

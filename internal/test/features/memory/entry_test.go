@@ -69,7 +69,7 @@ func TestLoadedActorsWaitForRoom(t *testing.T) {
 					})
 				}
 				callers.Wait()
-				time.Sleep(30 * time.Second)
+				<-time.After(30 * time.Second)
 				w.wantPeak(100 * mib)
 				for i := range count {
 					w.add(w.stored, i, "", 2)
@@ -91,7 +91,7 @@ func TestCallsThatWaitStopNoOthers(t *testing.T) {
 			w.add(w.other, "held0", "grow", int64(i+1))
 		}
 		w.Collect(false)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		var callers sync.WaitGroup
 		for i := range 1000 {
 			callers.Go(func() {
@@ -100,7 +100,7 @@ func TestCallsThatWaitStopNoOthers(t *testing.T) {
 				}
 			})
 		}
-		time.Sleep(time.Millisecond)
+		<-time.After(time.Millisecond)
 		began := time.Now()
 		w.add(w.other, "held1", "", 1)
 		if time.Since(began) > 200*time.Millisecond {
@@ -158,7 +158,7 @@ func (s *slowStore) commit(ctx context.Context, commits []state.Commit, next sta
 	defer s.running.Add(-int64(len(commits)))
 	for most := s.most.Load(); n > most && !s.most.CompareAndSwap(most, n); most = s.most.Load() {
 	}
-	time.Sleep(200 * time.Millisecond)
+	<-time.After(200 * time.Millisecond)
 	return next(ctx, commits)
 }
 
@@ -170,7 +170,7 @@ func TestLargeCommitsKeepTheirRoom(t *testing.T) {
 		var callers sync.WaitGroup
 		for i := range 200 {
 			callers.Go(func() {
-				time.Sleep(time.Duration(i) * time.Millisecond)
+				<-time.After(time.Duration(i) * time.Millisecond)
 				w.schedule(w.stored, i, strings.Repeat(" ", 70_000), time.Hour)
 			})
 		}

@@ -67,7 +67,7 @@ func withSwellings(t *testing.T, test func(*swellings), opts ...cajun.Option) {
 			w.Must(w.resizeByRouter(i, 1))
 		}
 		test(w)
-		time.Sleep(3 * time.Second)
+		<-time.After(3 * time.Second)
 		w.wantPeak(swellingLimit)
 		for i := range swellingCount {
 			w.Must(w.resize(t.Context(), i, swollenSize, 0))
@@ -136,7 +136,7 @@ func TestGrowthWaitsForCommits(t *testing.T) {
 							w.Error(err)
 						}
 					})
-					time.Sleep(time.Millisecond)
+					<-time.After(time.Millisecond)
 				}
 				callers.Wait()
 				if most := store.most.Load(); most > 20 {

@@ -45,7 +45,7 @@ func TestLightActorsStay(t *testing.T) {
 	grow := func(w *cells, size int64) {
 		w.allocate(size)
 		w.Collect(false)
-		time.Sleep(5 * time.Second)
+		<-time.After(5 * time.Second)
 	}
 	inSteps := func(script string) func(*cells) {
 		return func(w *cells) {
@@ -99,7 +99,7 @@ func TestLightActorsStay(t *testing.T) {
 			withCells(t, func(t *testing.T, w *cells) {
 				w.addLight("light", 512)
 				c.fill(w)
-				time.Sleep(time.Minute)
+				<-time.After(time.Minute)
 				w.addLight("later", 1)
 				if got := int(w.metric("cajun_memory_losses_total")); got > c.lost {
 					t.Errorf("%d actors have lost their data, want at most %d", got, c.lost)
@@ -140,14 +140,14 @@ func TestFewActorsGrow(t *testing.T) {
 				w.allocate(70 * mib)
 				for i := range 45 {
 					w.useLight(script)
-					time.Sleep(time.Second)
+					<-time.After(time.Second)
 					for j, script := range []string{"grow", "", ""} {
 						if _, err := w.try(t.Context(), w.unstored, (i+j)%3, script); err != nil {
 							t.Fatal(err)
 						}
 					}
 					w.Collect(false)
-					time.Sleep(time.Second)
+					<-time.After(time.Second)
 				}
 				w.wantPeak(peak * mib)
 				if got := w.metric("cajun_memory_losses_total"); script == "" && got > 40 {
@@ -173,18 +173,18 @@ func TestSampleMissesHeavyActors(t *testing.T) {
 				w.add(w.unstored, fmt.Sprint(prefix, "heavy", i%15), "grow", int64(i/15+2))
 				w.Collect(false)
 			}
-			time.Sleep(2 * time.Second)
+			<-time.After(2 * time.Second)
 			w.addLight(prefix+"last", 1)
 			w.allocate(2 * mib)
 			w.Collect(false)
-			time.Sleep(2 * time.Second)
+			<-time.After(2 * time.Second)
 			_, err := w.try(t.Context(), w.stored, prefix, "")
 			return err
 		}
 		if err := fill("a"); !errors.Is(err, cajun.ErrMemoryFull) {
 			t.Fatalf("after the first sample, the error is %v", err)
 		}
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		if err := fill("b"); err != nil {
 			t.Error(err)
 		}

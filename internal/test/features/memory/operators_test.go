@@ -30,7 +30,7 @@ func TestOperatorsSeeFullMemory(t *testing.T) {
 		for i := range 150 {
 			callers.Go(func() { w.add(w.stored, i, "wait 4s", 1) })
 		}
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 		if l := firstLane(t, w); l.GetBottleneck() != "memory" || l.GetWaiting() == 0 || l.GetLongestWait().AsDuration() < time.Second {
 			t.Errorf("while new actors wait: %v", l)
 		}

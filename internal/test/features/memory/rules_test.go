@@ -39,7 +39,7 @@ func TestLeastRecentlyUsedLeave(t *testing.T) {
 		if len(gone) > 985 {
 			t.Errorf("%d of 1,000 actors have left, which is more than necessary", len(gone))
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		gone = w.gone()
 		for i := range len(gone) {
 			if !slices.Contains(gone, fmt.Sprint(i)) {
@@ -64,7 +64,7 @@ func TestCallersWaitForRoom(t *testing.T) {
 				for i := range 400 {
 					callers.Go(func() { w.add(w.other, i, strings.Replace(script, "nested", fmt.Sprint("nested", i), 1), 1) })
 				}
-				time.Sleep(100 * time.Millisecond)
+				<-time.After(100 * time.Millisecond)
 				if got := engine.PartsOf(extend.Engine(w.node)).Actors().MemoryPressure(); got != memory.Delaying {
 					t.Errorf("the pressure is %v, want Delaying", got)
 				}
@@ -82,7 +82,7 @@ func TestActorsThatGrow(t *testing.T) {
 		for round, script := range []string{"", "grow"} {
 			for i := range 300 {
 				w.add(w.stored, i, script, int64(round+1))
-				time.Sleep(2 * time.Millisecond)
+				<-time.After(2 * time.Millisecond)
 			}
 		}
 		w.wantPeak(90 * mib)
@@ -126,7 +126,7 @@ func TestRefusal(t *testing.T) {
 		if err := cajun.Unschedule(t.Context(), w.pid(w.stored, "cold"), "timer"); err != nil {
 			t.Errorf("the removal of a timer is refused: %v", err)
 		}
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		if got := engine.PartsOf(extend.Engine(w.node)).Actors().MemoryPressure(); got != memory.Refusing || w.metric("cajun_memory_refusals_total") != 2 ||
 			w.metric("cajun_memory_limit_bytes") != 100*mib || w.metric("cajun_memory_used_bytes") < 75*mib {
 			t.Errorf("the pressure is %v, or the metrics are wrong", got)
@@ -138,7 +138,7 @@ func TestRefusal(t *testing.T) {
 		})
 		w.wantPeak(95 * mib)
 		leave()
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.add(w.stored, "remote", "", 1)
 	})
 }
@@ -150,7 +150,7 @@ func TestRefusalBeforeTheDeadline(t *testing.T) {
 		for i := range 150 {
 			callers.Go(func() { w.add(w.stored, i, "wait 4s", 1) })
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
 		if _, err := w.try(ctx, w.stored, "late", ""); !errors.Is(err, cajun.ErrMemoryFull) {
@@ -173,7 +173,7 @@ func TestStoredWorkIsPostponed(t *testing.T) {
 			w.other.process.Send(t.Context(), w.pid(w.other, "held3"), wrapperspb.String("call step"))); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		if _, err := w.stored.watch.Open(t.Context(), w.pid(w.stored, "held"), new(text)); err != nil {
 			t.Fatal(err)
 		}
@@ -185,12 +185,12 @@ func TestStoredWorkIsPostponed(t *testing.T) {
 		if _, err := w.stored.watch.Open(t.Context(), w.pid(w.stored, "cold"), new(text)); !errors.Is(err, cajun.ErrMemoryFull) {
 			t.Errorf("got %v, want ErrMemoryFull", err)
 		}
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		w.add(w.other, "held0", "", 2) // the timers of an actor in memory run
 		w.wantPeak(100 * mib)
 		leave()
 		w.allocate(-7 * mib)
-		time.Sleep(40 * time.Second)
+		<-time.After(40 * time.Second)
 		for i := range timers {
 			w.add(w.stored, i, "", 2)
 		}
@@ -216,13 +216,13 @@ func TestOwnHeap(t *testing.T) {
 				for i := range c.before {
 					w.add(w.unstored, i, "", 1)
 				}
-				time.Sleep(c.pause)
+				<-time.After(c.pause)
 				w.allocate(110 * mib)
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				for i := range 500 {
 					w.add(w.unstored, fmt.Sprint("later", i), "", 1)
 				}
-				time.Sleep(time.Minute)
+				<-time.After(time.Minute)
 				if gone := w.gone(); len(gone) > c.lost {
 					t.Errorf("%d actors have left, want at most %d", len(gone), c.lost)
 				}
@@ -236,11 +236,11 @@ func TestLimitChanges(t *testing.T) {
 	withCells(t, func(t *testing.T, w *cells) {
 		scan := func(from int, want int64) {
 			t.Helper()
-			time.Sleep(2 * time.Second)
+			<-time.After(2 * time.Second)
 			for i := range 300 {
 				w.add(w.stored, from+i, "", 1)
 			}
-			time.Sleep(2 * time.Second)
+			<-time.After(2 * time.Second)
 			w.change(func() {
 				if w.live > want*3/4 || w.live < want/4 {
 					t.Errorf("the actors take %d MiB under a limit of %d MiB", w.live/mib, want/mib)
@@ -267,7 +267,7 @@ func TestTwoNodesInOneProcess(t *testing.T) {
 		for i := range 500 {
 			w.add(w.stored, i, "", 1)
 			second.add(w.unstored, i%100, "", int64(i/100+2))
-			time.Sleep(time.Millisecond)
+			<-time.After(time.Millisecond)
 		}
 		w.wantPeak(90 * mib)
 	})
@@ -291,17 +291,17 @@ func TestRefusedCallIsNoAttempt(t *testing.T) {
 		leave, _ := w.fill()
 		w.allocate(12 * mib) // more than the reserve for the calls of handlers
 		w.Collect(false)
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 		w.add(w.other, "held2", "send held call message", 1)
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		if err := w.other.process.Send(t.Context(), w.pid(w.other, "held1"), wrapperspb.String("call held")); err != nil {
 			t.Fatal(err)
 		}
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 		w.add(w.other, "held1", "", 2) // the timer has not held up the process
 		leave()
 		w.allocate(-12 * mib)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.add(w.stored, "timer", "", 2)
 		w.add(w.stored, "message", "", 2)
 		if got := w.metric("cajun_dead_letters_total"); got != 0 {
@@ -316,9 +316,9 @@ func TestRefusedActivationIsNoAttempt(t *testing.T) {
 		w.add(w.other, "sender", "", 1)
 		w.change(func() { w.spawnError = fmt.Errorf("the settings: %w", cajun.ErrMemoryFull) })
 		w.add(w.other, "sender", "send receiver", 2)
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		w.change(func() { w.spawnError = nil })
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.add(w.stored, "receiver", "", 2)
 	})
 }

@@ -97,7 +97,7 @@ func singThroughFaults(t *testing.T, number uint64) {
 				return errors.Join(singToAll(ctx, s), crowdv1cajun.NewFanPid(s.self, fanKey(0)).Hear(ctx, &crowdv1.Song{Number: -s.state.Songs}))
 			})
 		}
-		time.Sleep(time.Duration(random.IntN(8000)) * time.Microsecond)
+		<-time.After(time.Duration(random.IntN(8000)) * time.Microsecond)
 		stores.SetTrouble(faults.Trouble{})
 		if node := random.IntN(3); random.IntN(3) == 0 && kills < 3 { // further crashes may make dead letters
 			kills++
@@ -151,7 +151,7 @@ func TestSendAllHandlerThatKills(t *testing.T) {
 			if f.self.Key() != fanKey(2) {
 				return nil
 			}
-			time.Sleep(10 * time.Millisecond)
+			<-time.After(10 * time.Millisecond)
 			kills <- struct{}{}
 			<-ctx.Done()
 			return ctx.Err()

@@ -37,9 +37,9 @@ func (w *stages) release(key string) {
 func (w *stages) postToBusyBob(later stageHandler) {
 	var busy sync.WaitGroup
 	busy.Go(func() { _ = w.try("bob", rest(30_800)) }) // it outlasts its own timeout, and the first attempt of the SendAll
-	time.Sleep(100 * time.Millisecond)
+	<-time.After(100 * time.Millisecond)
 	w.run("room", steps(join("bob"), post(note(1)), tell("bob", later)))
-	time.Sleep(time.Minute)
+	<-time.After(time.Minute)
 	busy.Wait()
 }
 
@@ -75,11 +75,11 @@ func TestMessageThatHoldHasStoredKeepsItsPlace(t *testing.T) {
 
 		w.run("room", tell("bob", note(4)))
 		w.run("ann", tell("bob", note(3)))
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.run("bob", has(13))
 
 		isMended.Store(true)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.run("bob", has(1324))
 	})
 }

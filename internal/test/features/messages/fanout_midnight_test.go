@@ -41,7 +41,7 @@ func TestMidnight(t *testing.T) {
 			}
 			return nil
 		})
-		time.Sleep(midnight.Sub(w.Now()) + 45*time.Second)
+		<-time.After(midnight.Sub(w.Now()) + 45*time.Second)
 		inMemory := 0
 		for range (actor.Inspector{System: engine.PartsOf(extend.Engine(w.Node(0))).Actors()}).Actors(crowdv1cajun.FanKind) {
 			inMemory++

@@ -37,7 +37,7 @@ func note(digit int64) stageHandler {
 }
 
 func rest(millis time.Duration) stageHandler {
-	return func(context.Context, *stage) error { time.Sleep(millis * time.Millisecond); return nil }
+	return func(context.Context, *stage) error { <-time.After(millis * time.Millisecond); return nil }
 }
 
 func call(key string, f ...stageHandler) stageHandler {
@@ -96,7 +96,7 @@ func (w *stages) callBehind(send stageHandler, limit time.Duration, caller func(
 	startCallers := sync.OnceFunc(func() {
 		for i := range 40 {
 			all.Go(func() {
-				time.Sleep(5 * time.Millisecond)
+				<-time.After(5 * time.Millisecond)
 				if err := caller(i); err != nil {
 					w.Error(err)
 				}
@@ -157,7 +157,7 @@ func TestDrainBehindSendAll(t *testing.T) {
 		var draining sync.WaitGroup
 		defer draining.Wait()
 		draining.Go(func() {
-			time.Sleep(50 * time.Millisecond)
+			<-time.After(50 * time.Millisecond)
 			if err := w.Node(w.Owner(crowdv1cajun.NewStagePid(w.Client(), "room"))).Drain(t.Context()); err != nil {
 				t.Error(err)
 			}
@@ -180,7 +180,7 @@ func TestMessageBehindItsHandler(t *testing.T) {
 	} {
 		withStages(t, name, func(_ *testing.T, w *stages) {
 			w.run("room", steps(send, tell("bob", note(2))))
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			w.run("bob", has(12))
 		})
 	}
@@ -192,7 +192,7 @@ func TestUndoneMessageKeepsItsPlace(t *testing.T) {
 		w.run("ann", tell("bob", rest(3000)))
 		w.run("room", steps(tell("ann", call("bob"), note(1)), tell("ann", note(2)), join("ann"), post(note(3))))
 		w.run("room", call("ann", has(12, 123)))
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.run("ann", has(123))
 	})
 }
@@ -201,7 +201,7 @@ func TestUndoneMessageKeepsItsPlace(t *testing.T) {
 func TestMessagesThatNeedEachOther(t *testing.T) {
 	withStages(t, "", func(_ *testing.T, w *stages) {
 		w.run("room", steps(tell("ann", call("room", call("bob")), note(1)), tell("bob", call("room", call("ann")), note(1))))
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.run("ann", has(1))
 		w.run("bob", has(1))
 	})
@@ -241,7 +241,7 @@ func (w *stages) pauseQueue(key string) (resume func()) {
 	w.Must(queue.Pause(w.TB.Context()))
 	return func() {
 		w.Must(queue.Resume(w.TB.Context()))
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 	}
 }
 
@@ -249,7 +249,7 @@ func TestOrderBehindFullQueue(t *testing.T) {
 	withStages(t, "", func(_ *testing.T, w *stages) {
 		resume := w.pauseQueue("ann")
 		w.run("room", steps(work("ann"), work("ann"), tell("ann", note(1)), join("ann"), post(note(2))))
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		resume()
 		w.run("ann", has(12))
 	})
@@ -277,13 +277,13 @@ func TestLateMember(t *testing.T) {
 		store := new(roomlessStore)
 		w := startStages(t, 2, cajun.WithState(store.open()))
 		w.run("room", steps(join("ann"), post(rest(100), note(1))))
-		time.Sleep(20 * time.Millisecond)
+		<-time.After(20 * time.Millisecond)
 		w.run("room", steps(join("bob"), tell("bob", note(2))))
 		store.isBroken.Store(true)
-		time.Sleep(200 * time.Millisecond)
+		<-time.After(200 * time.Millisecond)
 		w.Kill(w.Owner(crowdv1cajun.NewStagePid(w.Client(), "room")))
 		store.isBroken.Store(false)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.run("bob", has(12, 2))
 	})
 }
@@ -312,6 +312,6 @@ func TestWatchesInADeadlock(t *testing.T) {
 			both.Go(func() { watch(b, a, slow) })
 			both.Wait()
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 	})
 }

@@ -44,9 +44,9 @@ func TestRowsChangedAfterSendAll(t *testing.T) {
 				if way == "next owner" {
 					owner := w.Owner(crowdv1cajun.NewStagePid(w.Client(), "room"))
 					w.Crash(owner)
-					time.Sleep(30 * time.Second)
+					<-time.After(30 * time.Second)
 				}
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				for key, digit := range map[string]int64{"ann": 1, "bob": 1, "cay": 0, "dan": 0} {
 					w.run(key, has(digit))
 				}
@@ -79,9 +79,9 @@ func TestFullReceiver(t *testing.T) {
 	withStages(t, "", func(_ *testing.T, w *stages) {
 		resume := w.pauseQueue("ann")
 		w.run("room", steps(work("ann", note(1)), work("ann", note(2))))
-		time.Sleep(30 * time.Second)
+		<-time.After(30 * time.Second)
 		w.run("room", steps(all(3), work("ann", note(4)), all(5), work("ann", note(6))))
-		time.Sleep(50 * time.Millisecond)
+		<-time.After(50 * time.Millisecond)
 		w.run("bob", has(35))
 		resume()
 		w.run("ann", has(123456))
@@ -117,7 +117,7 @@ func TestOperatorEndsSendAll(t *testing.T) {
 			discard(m.GetId(), 0)
 		}
 		close(g.opened)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.want(fanKey(0), 1)
 		w.want(last, 3, 4)
 	})

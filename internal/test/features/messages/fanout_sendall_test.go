@@ -137,7 +137,7 @@ func TestSendAllOrder(t *testing.T) {
 		w.sell("a", twoPages)
 		w.whenHeard(func(_ context.Context, f *fan, song int64) error {
 			if f.self.Key() == fanKey(0) || song == 1 {
-				time.Sleep(100 * time.Millisecond)
+				<-time.After(100 * time.Millisecond)
 			}
 			return nil
 		})
@@ -182,7 +182,7 @@ func TestSendAllToDeletedRows(t *testing.T) {
 				})
 				w.run("a", test.delete)
 				w.run("a", singToAll) // to nobody
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				close(g.opened)
 				w.Advance(time.Second)
 				w.wantAll(test.fans, 2)
@@ -217,7 +217,7 @@ func TestFailingReceiver(t *testing.T) {
 		for range 3 {
 			w.run("a", singToAll)
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.wantAll(4, 1, 2, 3)
 		w.want(fanKey(4))
 		isBroken.Store(false)
@@ -253,7 +253,7 @@ func TestReceiverThatAlwaysFails(t *testing.T) {
 				return err
 			})
 		}
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		w.wantAll(1, span(1, turns*perTurn)...)
 		if letters := w.deadLetters(crowdv1cajun.FanKind); len(letters) != turns*perTurn-1024 || !strings.Contains(letters[0].Reason, "SendAll") {
 			t.Errorf("the broken fan has %d dead letters", len(letters))
@@ -302,13 +302,13 @@ func TestSendAllHandlerThatHangs(t *testing.T) {
 		g := w.hold(last, 1)
 		w.run("a", singToAll)
 		<-g.reached
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		shown, err := extend.Engine(w.Node(0)).Admin().GetActor(t.Context(), &adminv1.GetActorRequest{Kind: crowdv1cajun.StageKind, Key: "a"})
 		if sent := shown.GetSent(); err != nil || len(sent) != 1 || sent[0].GetReceivers() != "the keys in tickets" || sent[0].GetPassed() != 1024 {
 			t.Errorf("the operator sees %v, %v", sent, err)
 		}
 		w.run("a", singToAll)
-		time.Sleep(9*time.Second + time.Microsecond) // the others wait for one timeout, and for no further attempt of the sender
+		<-time.After(9*time.Second + time.Microsecond) // the others wait for one timeout, and for no further attempt of the sender
 		w.wantAll(twoPages-1, 1, 2)
 		close(g.opened)
 		w.Advance(time.Minute)
@@ -325,7 +325,7 @@ func TestSendAllToQueue(t *testing.T) {
 			return cajun.SendAll(ctx, crowdv1cajun.FanPid.Learn, s.next(), s.Tickets)
 		}
 		w.run("a", learn)
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		g := w.hold("ann", 0)
 		w.run("a", func(ctx context.Context, s *stage) error {
 			return errors.Join(cajun.SendAll(ctx, crowdv1cajun.FanPid.Hear, new(crowdv1.Song), cajun.Keys{"ann"}), learn(ctx, s))
@@ -334,7 +334,7 @@ func TestSendAllToQueue(t *testing.T) {
 		w.Kill(w.Owner(crowdv1cajun.NewStagePid(w.Client(), "a")))
 		close(g.opened)
 		w.run("a", learn)
-		time.Sleep(20 * time.Second)
+		<-time.After(20 * time.Second)
 		w.wantAll(5, 1)
 		w.Advance(5 * time.Minute)
 		w.wantAll(5, 1, 2, 3)

@@ -78,7 +78,7 @@ func TestRaisedCallIsStored(t *testing.T) {
 		}
 
 		w.Must(w.room("a").Tick(cajun.WithLevel(ctx, guarantee.AtLeastOnce), &move{Points: 1}))
-		time.Sleep(tick)
+		<-time.After(tick)
 		w.wantStored("a", 3)
 	})
 }
@@ -140,7 +140,7 @@ func TestOtherWorkSeesOnlyStoredTurns(t *testing.T) {
 					stored.CompareAndSwap(-1, w.store.score("a"))
 					return nil
 				}))
-				time.Sleep(2 * tick)
+				<-time.After(2 * tick)
 				if got := stored.Load(); got != 1 {
 					w.Errorf("the store had the score %d when the handler ran, want 1", got)
 				}
@@ -230,7 +230,7 @@ func TestWaitEndsWithStoredState(t *testing.T) {
 		w.call(w.room("a").Report, &move{Points: 1})
 		w.wantStored("a", 3)
 		w.call(w.room("a").Report, &move{Points: 1}) // the workflow must not miss the state before
-		time.Sleep(tick)
+		<-time.After(tick)
 		if got := stored.Load(); got < 3 {
 			w.Errorf("the store had the score %d when the workflow went on", got)
 		}
@@ -241,14 +241,14 @@ func TestWatchOfWriteBehindLog(t *testing.T) {
 	t.Run("in the state", func(t *testing.T) {
 		withRooms(t, 1, func(w *rooms) {
 			shown := followScores(w, cajun.Watch(w.TB.Context(), w.room("a").Log, &move{}))
-			time.Sleep(tick)
+			<-time.After(tick)
 			w.store.stall(time.Second)
 			w.leaveUnstored("a", 1)
-			time.Sleep(900 * time.Millisecond)
+			<-time.After(900 * time.Millisecond)
 			if shown.get() != 0 {
 				w.Error("the watch shows an entry that is not stored")
 			}
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			if shown.get() != 1 {
 				w.Error("the watch does not show the stored entry")
 			}
@@ -257,9 +257,9 @@ func TestWatchOfWriteBehindLog(t *testing.T) {
 	t.Run("in rows", func(t *testing.T) {
 		withRooms(t, 1, func(w *rooms) {
 			shown := followScores(w, cajun.Watch(w.TB.Context(), w.room("a").Log, &move{Script: "rows"}))
-			time.Sleep(tick)
+			<-time.After(tick)
 			w.leaveUnstored("a", 1)
-			time.Sleep(tick)
+			<-time.After(tick)
 			w.wantStored("a", 0)
 			if shown.get() != 1 {
 				w.Error("the watch does not show the state")
@@ -308,7 +308,7 @@ func TestCalleeCannotStoreWhatIsLost(t *testing.T) {
 			_, err := r.other("b").Input(ctx, w.with(0, func(ctx context.Context, r *room) error { return r.me().Note(ctx, seen) }))
 			return err
 		}))
-		time.Sleep(2 * tick)
+		<-time.After(2 * tick)
 		w.wantStored("b", 7)
 
 		w.killOwner("a")

@@ -26,12 +26,12 @@ func TestCrashTakesBackStateAndTimersTogether(t *testing.T) {
 			})
 		}
 		w.call(w.room("a").Input, arm(100, 30*time.Second))
-		time.Sleep(1001 * time.Millisecond)
+		<-time.After(1001 * time.Millisecond)
 		w.call(w.room("a").Input, arm(5000, 40*time.Second))
 
 		w.killOwner("a")
 		w.wantScore("a", 1)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 		w.wantScore("a", 101)
 	})
 }
@@ -41,12 +41,12 @@ func TestLostTickRunsAgain(t *testing.T) {
 		w.call(w.room("a").Add, w.with(1, func(ctx context.Context, r *room) error {
 			return cajun.Schedule(ctx, r.me().Tick, &move{Points: 10}, cajun.Timer{Name: "once", After: time.Second})
 		}))
-		time.Sleep(1100 * time.Millisecond)
+		<-time.After(1100 * time.Millisecond)
 		w.wantScore("a", 11)
 		w.wantStored("a", 1)
 
 		w.killOwner("a")
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		w.wantStored("a", 11)
 	})
 }
@@ -88,7 +88,7 @@ func TestCloseStoresWhatItCan(t *testing.T) {
 func TestMovesUnderLoadLoseNothing(t *testing.T) {
 	withRooms(t, 1, func(w *rooms) {
 		w.store.set(func(_ context.Context, commit func() error) error {
-			time.Sleep(30 * time.Millisecond)
+			<-time.After(30 * time.Millisecond)
 			return commit()
 		})
 		moved := make(chan error)
@@ -96,7 +96,7 @@ func TestMovesUnderLoadLoseNothing(t *testing.T) {
 			var err error
 			for i := range 3 {
 				w.Add()
-				time.Sleep(time.Second)
+				<-time.After(time.Second)
 				err = errors.Join(err, w.Node(i).Drain(w.TB.Context()))
 			}
 			moved <- err
@@ -133,7 +133,7 @@ func TestStuckNeighbourLosesNothing(t *testing.T) {
 			<-w.TB.Context().Done()
 			return nil
 		})))
-		time.Sleep(tick)
+		<-time.After(tick)
 
 		ctx, cancel := context.WithTimeout(w.TB.Context(), time.Second)
 		defer cancel()
@@ -159,7 +159,7 @@ func TestEndOfInstanceLosesNothing(t *testing.T) {
 				<-w.TB.Context().Done()
 				return nil
 			})(w)
-			time.Sleep(6 * time.Minute)
+			<-time.After(6 * time.Minute)
 			if !w.log.Has("abandon") {
 				w.Error("the handler was not abandoned")
 			}
@@ -177,11 +177,11 @@ func TestEndOfInstanceLosesNothing(t *testing.T) {
 				r.self.Passivate()
 				return nil
 			}))
-			time.Sleep(tick)
+			<-time.After(tick)
 			w.wantStored("a", 1)
 		},
 		"the idle timeout": func(w *rooms) {
-			time.Sleep(15 * time.Second)
+			<-time.After(15 * time.Second)
 			w.wantStored("a", 1)
 		},
 		"a jump of the test's clock": func(w *rooms) {
@@ -194,7 +194,7 @@ func TestEndOfInstanceLosesNothing(t *testing.T) {
 				w.leaveUnstored("a", 1)
 				end(w)
 				w.wantScore("a", 1)
-				time.Sleep(time.Minute)
+				<-time.After(time.Minute)
 				w.wantStored("a", 1)
 			}, cajun.WithLeaseTTL(time.Hour))
 		})
@@ -207,7 +207,7 @@ func TestEvictionLosesNothing(t *testing.T) {
 	withRooms(t, 1, func(w *rooms) {
 		w.leaveUnstored("a", 1)
 		h.live.Store(memoryLimit)
-		time.Sleep(3 * time.Second)
+		<-time.After(3 * time.Second)
 		if w.metric("cajun_actors") != 0 {
 			w.Fatal("the actor was not evicted")
 		}
@@ -239,11 +239,11 @@ func TestFailedCommitIsRetried(t *testing.T) {
 					if got := w.call(w.room("a").Input, &move{Points: 1}); got != want {
 						w.Fatalf("input %d returns %d", want, got)
 					}
-					time.Sleep(time.Second)
+					<-time.After(time.Second)
 				}
 
 				w.store.set(nil)
-				time.Sleep(3 * time.Second)
+				<-time.After(3 * time.Second)
 				w.wantStored("a", 10)
 			})
 		})
@@ -257,13 +257,13 @@ func TestCommitThatCanNeverSucceedIsReported(t *testing.T) {
 		}))
 		w.store.set(func(context.Context, func() error) error { return state.ErrInvalid })
 		w.call(w.room("a").Input, w.with(1, func(ctx context.Context, r *room) error { return cajun.Unschedule(ctx, r.me(), "end") }))
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 		w.store.set(nil)
 
 		if !w.log.Has("write-behind turns cannot be stored") {
 			w.Error("no warning tells of the loss")
 		}
-		time.Sleep(10 * time.Second)
+		<-time.After(10 * time.Second)
 		w.wantStored("a", 101)
 	})
 }
@@ -274,7 +274,7 @@ func TestTurnWaitsForOrdinaryTurn(t *testing.T) {
 		w.call(w.room("a").Add, &move{Points: 1})
 		w.store.set(func(context.Context, func() error) error {
 			w.store.set(nil)
-			time.Sleep(time.Second)
+			<-time.After(time.Second)
 			return state.ErrFull
 		})
 		refused := make(chan error)
@@ -282,7 +282,7 @@ func TestTurnWaitsForOrdinaryTurn(t *testing.T) {
 			_, err := w.room("a").Nudge(w.TB.Context(), &move{Points: 100})
 			refused <- err
 		}()
-		time.Sleep(tick)
+		<-time.After(tick)
 
 		want := int64(1)
 		reply, err := w.room("a").Input(w.TB.Context(), &move{Points: 10})
@@ -304,7 +304,7 @@ func TestUniqueValueIsTakenAgainAfterStagedRelease(t *testing.T) {
 			return nil
 		}
 		release := w.with(1, func(_ context.Context, r *room) error {
-			time.Sleep(2 * tick)
+			<-time.After(2 * tick)
 			r.state.Name = nil
 			return nil
 		})
@@ -314,7 +314,7 @@ func TestUniqueValueIsTakenAgainAfterStagedRelease(t *testing.T) {
 			_, err := w.room("a").Nudge(w.TB.Context(), release)
 			released <- err
 		}()
-		time.Sleep(tick)
+		<-time.After(tick)
 
 		w.call(w.room("a").Report, w.with(10, take))
 		w.Must(<-released)
@@ -324,7 +324,7 @@ func TestUniqueValueIsTakenAgainAfterStagedRelease(t *testing.T) {
 		if connect.CodeOf(err) != connect.CodeAlreadyExists {
 			w.Errorf("another room takes the same value, and gets %v", err)
 		}
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		w.wantScore("a", 12)
 	})
 }
@@ -342,7 +342,7 @@ func TestMoveWaitsForAbsentStore(t *testing.T) {
 
 		const rounds = 200
 		for range rounds {
-			time.Sleep(3 * time.Second) // less than the idle timeout
+			<-time.After(3 * time.Second) // less than the idle timeout
 			for _, key := range keys {
 				w.call(w.room(key).Input, &move{Points: 1})
 			}
@@ -352,7 +352,7 @@ func TestMoveWaitsForAbsentStore(t *testing.T) {
 		}
 
 		w.store.set(nil)
-		time.Sleep(2 * time.Minute)
+		<-time.After(2 * time.Minute)
 		for _, key := range keys {
 			w.wantScore(key, 1+rounds)
 		}
@@ -369,7 +369,7 @@ func TestStoppingNodeDoesNotWaitForPostponedMove(t *testing.T) {
 		}
 		w.Add()
 		w.store.stall(time.Hour)
-		time.Sleep(time.Minute)
+		<-time.After(time.Minute)
 
 		began := time.Now()
 		_ = w.Node(0).Drain(w.TB.Context()) // it may report the store

@@ -153,7 +153,7 @@ func withRooms(t *testing.T, nodes int, test func(*rooms), opts ...cajun.Option)
 		for i := range 8 { // until the client knows the owners of the shards, its calls can take time
 			w.wantScore("warm-up "+strconv.Itoa(i), 0)
 		}
-		time.Sleep(tick)
+		<-time.After(tick)
 
 		test(w)
 		w.store.set(nil)
@@ -180,7 +180,7 @@ func (w *rooms) start(key string, play func(*cajun.Process[*room]) error) {
 	w.play = play
 	w.mu.Unlock()
 	w.Must(w.room(key).Play(w.Context(), &move{}))
-	time.Sleep(100 * time.Millisecond)
+	<-time.After(100 * time.Millisecond)
 }
 
 func (w *rooms) room(key string) roomPid { return roomsv1cajun.NewRoomPid(w.Client(), key) }

@@ -33,13 +33,13 @@ func TestChangeIsStoredWithinItsTime(t *testing.T) {
 		w.call(w.room("a").Input, &move{Points: 2}) // its shorter time counts for both turns
 		w.wantScore("a", 3)
 
-		time.Sleep(800 * time.Millisecond)
+		<-time.After(800 * time.Millisecond)
 		w.wantStored("a", 0)
 		if age := w.metric("cajun_write_behind_oldest_seconds"); age != 0.8 {
 			w.Errorf("the gauge shows %v s, want 0.8", age)
 		}
 
-		time.Sleep(201 * time.Millisecond)
+		<-time.After(201 * time.Millisecond)
 		w.wantStored("a", 3)
 		if age := w.metric("cajun_write_behind_oldest_seconds"); age != 0 {
 			w.Errorf("the gauge shows %v s after the commit", age)
@@ -60,9 +60,9 @@ func TestRoomCommitsOncePerSecond(t *testing.T) {
 			for range 8 {
 				w.call(w.room("a").Input, &move{Points: 1000})
 			}
-			time.Sleep(tick)
+			<-time.After(tick)
 		}
-		time.Sleep(tick / 2)
+		<-time.After(tick / 2)
 
 		w.wantScore("a", 800*1000+100)
 		if commits := len(w.store.history("a")) - before; commits < 4 || commits > 6 {
@@ -74,15 +74,15 @@ func TestRoomCommitsOncePerSecond(t *testing.T) {
 func TestActorsShareTransactions(t *testing.T) {
 	withRooms(t, 1, func(w *rooms) {
 		w.store.set(func(_ context.Context, commit func() error) error {
-			time.Sleep(time.Millisecond)
+			<-time.After(time.Millisecond)
 			return commit()
 		})
 		const twins = 200
 		for i := range twins {
 			w.call(w.room(fmt.Sprint(i)).Input, &move{Points: 1})
-			time.Sleep(time.Second / twins)
+			<-time.After(time.Second / twins)
 		}
-		time.Sleep(time.Second + tick)
+		<-time.After(time.Second + tick)
 
 		for i := range twins {
 			w.wantStored(fmt.Sprint(i), 1)
@@ -102,13 +102,13 @@ func TestAbsentStoreStallsNothing(t *testing.T) {
 		a := w.room("a")
 		w.startTicks("a")
 		watched := followScores(w, cajun.Watch(w.TB.Context(), a.Get, &move{}))
-		time.Sleep(tick / 2)
+		<-time.After(tick / 2)
 		w.store.stall(12 * time.Second)
 		for i := range 20 {
 			w.Must(w.room(fmt.Sprint(i)).Tick(w.TB.Context(), &move{Points: 1}))
 		}
 
-		time.Sleep(2 * time.Second)
+		<-time.After(2 * time.Second)
 		began := time.Now()
 		events, err := a.Events(w.TB.Context(), &move{})
 		w.Must(err)
@@ -116,10 +116,10 @@ func TestAbsentStoreStallsNothing(t *testing.T) {
 		const rounds = 90
 		for range rounds {
 			w.call(a.Input, &move{Points: 500})
-			time.Sleep(tick / 10) // a node measures its waits only while evaluations follow each other closely
+			<-time.After(tick / 10) // a node measures its waits only while evaluations follow each other closely
 			want := w.call(a.Input, &move{Points: 500})
 			w.wantScore("a", want)
-			time.Sleep(2*tick - tick/10)
+			<-time.After(2*tick - tick/10)
 			if watched.get() < want || streamed.get() < want {
 				w.Fatalf("after %v, the watch shows %d and the stream %d, want %d", time.Since(began), watched.get(), streamed.get(), want)
 			}
@@ -133,7 +133,7 @@ func TestAbsentStoreStallsNothing(t *testing.T) {
 
 		want := int64(rounds*1000 + 11*20)
 		w.wantScore("a", want)
-		time.Sleep(3 * time.Second)
+		<-time.After(3 * time.Second)
 		if got := w.store.score("a"); got < want {
 			w.Errorf("the store has %d after its return, want at least %d", got, want)
 		}
@@ -200,7 +200,7 @@ func TestReadAtMostOnceNeedsNoCommit(t *testing.T) {
 			_, err := r.other("b").Peek(ctx, &move{})
 			return err
 		}))
-		time.Sleep(tick)
+		<-time.After(tick)
 
 		w.wantScore("a", 2)
 		w.wantStored("a", 0)
@@ -211,7 +211,7 @@ func TestReadAtMostOnceNeedsNoCommit(t *testing.T) {
 func TestQueueWithRateRunsBesideTicks(t *testing.T) {
 	withRooms(t, 1, func(w *rooms) {
 		w.store.set(func(_ context.Context, commit func() error) error {
-			time.Sleep(tick + time.Millisecond)
+			<-time.After(tick + time.Millisecond)
 			return commit()
 		})
 		w.startTicks("a")
@@ -221,7 +221,7 @@ func TestQueueWithRateRunsBesideTicks(t *testing.T) {
 		}
 
 		// The rate counts a run until it has left. It commits its begin, its turn and its end, each behind up to three commits of ticks.
-		time.Sleep(rounds * (time.Second + 3*4*tick))
+		<-time.After(rounds * (time.Second + 3*4*tick))
 		if got := w.store.score("a") / points; got != rounds {
 			w.Errorf("%d workflows have run, want %d", got, rounds)
 		}
@@ -240,13 +240,13 @@ func TestWorkflowDoesNotWaitForLaterBatch(t *testing.T) {
 				return nil
 			})
 		})
-		time.Sleep(time.Until(began.Add(118 * time.Second)))
+		<-time.After(time.Until(began.Add(118 * time.Second)))
 		w.call(w.room("a").Input, &move{Points: 1})
 		w.store.stall(2500 * time.Millisecond)
-		time.Sleep(2200 * time.Millisecond)
+		<-time.After(2200 * time.Millisecond)
 		w.call(w.room("a").Report, &move{Points: 1})
 
-		time.Sleep(time.Second)
+		<-time.After(time.Second)
 		if !isPaid.Load() {
 			w.Error("the step has not run, although the store has answered")
 		}
@@ -267,7 +267,7 @@ func TestLargeStateCommitsOncePerSecond(t *testing.T) {
 				}))
 				for range 5 * 20 {
 					w.call(w.room("a").Input, &move{Points: 1})
-					time.Sleep(tick)
+					<-time.After(tick)
 				}
 
 				if commits := len(w.store.history("a")) - 1; commits < 4 || commits > 6 {

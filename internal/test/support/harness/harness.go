@@ -91,7 +91,7 @@ func Until(t testing.TB, limit time.Duration, what string, holds func() bool) {
 		if waited > limit {
 			t.Fatalf("not after %v: %s", limit, what)
 		}
-		time.Sleep(max(2*time.Millisecond, waited/16))
+		<-time.After(max(2*time.Millisecond, waited/16)) // unlike Sleep, it orders the timers of a bubble for the race detector
 	}
 }
 
