@@ -39,7 +39,8 @@ func TestAuditOfCalls(t *testing.T) {
 		w.change("a", &auditv1.Request{Set: &auditv1.AccountState{Pin: "4713", Address: &auditv1.Address{City: "Bonn", DoorCode: "4714"}}})
 		w.change("a", cents(5))
 		w.Must(errOf(w.account("a").Get(w.ann, new(emptypb.Empty))))
-		if errOf(w.account("a").Change(w.ann, w.Do(func(_ context.Context, a *auditlog.Actor) error { a.Cents++; return errors.New("no") }))) == nil {
+		failure := errOf(w.account("a").Change(w.ann, w.Do(func(_ context.Context, a *auditlog.Actor) error { a.Cents++; return errors.New("no") })))
+		if failure == nil {
 			w.Error("the handler has not failed")
 		}
 		add := w.Do(func(_ context.Context, a *auditlog.Actor) error { a.Cents++; return nil })
