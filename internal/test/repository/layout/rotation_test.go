@@ -41,6 +41,13 @@ func TestRotation(t *testing.T) {
 		{script: "rm fails; .ci/run due 30", runs: "race-a"},
 		{script: "touch fails; .ci/run race-a", refusal: "FAILED", runs: "race-a", due: "race-a"},
 		{script: "rm fails; echo race-a 0123456789ab >>.ci/passed", due: "race-a"},
+		{script: ".ci/due 2>&1 | grep 'lacks the commit 0123456789ab'", due: "race-a"},
+		{script: `sed -i 's/$/\r/' .ci/passed`, due: "race-a"},
+		{script: "touch pages/new; .ci/run manual 2>&1 | grep -A 1 'will not count' | grep pages/new", runs: "manual", due: "race-a manual race-b"},
+		{script: "rm pages/new; echo ======= >>.ci/passed; trap 'sed -i /===/d .ci/passed' EXIT; .ci/run manual", refusal: `"======="`, due: "race-a"},
+		{script: "echo true >.ci/slices/new; trap 'rm .ci/slices/new' EXIT; .ci/run manual", refusal: "has no line", due: "race-a"},
+		{script: "echo '# Folders: pages, node' >.ci/slices/new; trap 'rm .ci/slices/new' EXIT; .ci/due", refusal: `"pages,"`, due: "race-a"},
+		{script: ".ci/run --help | grep 'due MINUTES'", due: "race-a"},
 		{script: ".ci/run manual rac", refusal: `there is no slice "rac"`, due: "race-a"},
 		{script: ".ci/run due soon", refusal: "usage", due: "race-a"},
 		{script: "echo // >>go.mod; commit", due: "race-a manual race-b"},
@@ -55,7 +62,7 @@ func TestRotation(t *testing.T) {
 			t.Fatalf("%s: %v\n%s", step.script, err, out)
 		}
 		runs := strings.Join(strings.Fields(f.Run("cat runs")), " ")
-		due := strings.Join(strings.Fields(f.Run(".ci/due")), " ")
+		due := strings.Join(strings.Fields(f.Run(".ci/due 2>/dev/null")), " ")
 		if runs != step.runs || due != step.due {
 			t.Fatalf("%s has run %q, and left %q due, want %q and %q\n%s", step.script, runs, due, step.runs, step.due, out)
 		}
