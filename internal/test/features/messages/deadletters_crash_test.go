@@ -298,13 +298,17 @@ func testHealthyWorkPaysNoCommit(t *testing.T, sort string) {
 	if got := commits("closed", func() { w.Node(0).Close(); w.Restart(0) }); got != usual {
 		t.Errorf("%d commits after Close, want %d", got, usual)
 	}
+	most := usual
+	if sort == stepSort {
+		most++ // a drain stores the result of a step at once, unless the workflow has ended before it notices
+	}
 	if got := commits("drained", func() {
 		if err := w.Node(0).Drain(t.Context()); err != nil {
 			t.Error(err)
 		}
 		w.Restart(0)
-	}); got > usual || store.marks.Load() > 0 {
-		t.Errorf("%d commits after Drain, want %d; %d marks", got, usual, store.marks.Load())
+	}); got > most || store.marks.Load() > 0 {
+		t.Errorf("%d commits after Drain, want at most %d; %d marks", got, most, store.marks.Load())
 	}
 	if err := w.schedule(cajun.NewPid(w.Client(), w.workers, "later"), "later", cajun.Timer{Name: "t", After: time.Minute}); err != nil {
 		t.Fatal(err)
