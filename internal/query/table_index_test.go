@@ -201,7 +201,10 @@ func (r randomTables) request(kind string, operands []operand) *adminv1.ReadTabl
 		if r.IntN(10) == 0 {
 			part = fmt.Sprintf("%s in ('%v', '%v')", o.name, o.value(), o.value())
 		}
-		parts = append(parts, part)
+		const mostBytes = 1900 // a condition with more than 2,000 is refused
+		if len(strings.Join(parts, ""))+len(part) <= mostBytes {
+			parts = append(parts, part)
+		}
 	}
 	return &adminv1.ReadTableRequest{Kind: kind, Where: strings.Join(parts, pick(r, " and ", " and ", " and ", " or ")),
 		OrderBy: pick(r, operands...).name, Descending: r.IntN(2) == 0, KeyPrefix: pick(r, "", "", "", "a/", "a/1", "é"),
