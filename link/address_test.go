@@ -15,13 +15,6 @@ import (
 	"github.com/cajun-go/cajun/link"
 )
 
-// newStreamEncoder returns an Encoder with both tables.
-func newStreamEncoder() *link.Encoder {
-	e := link.NewEncoder(0, true)
-	e.NumberAddresses()
-	return e
-}
-
 // transfer passes a request through a stream. It returns what arrives, and what generated code reads on the wire.
 func transfer(t *testing.T, e *link.Encoder, d *link.Decoder, r link.Request) (*link.Request, *linkv1.Request) {
 	t.Helper()
@@ -49,7 +42,7 @@ func transfer(t *testing.T, e *link.Encoder, d *link.Decoder, r link.Request) (*
 // TestAddressesArriveUnchanged changes one field at a time. It has more addresses than numbers, and some that can get none.
 func TestAddressesArriveUnchanged(t *testing.T) {
 	g := generator{rand.New(rand.NewPCG(9, 10))}
-	encoder := newStreamEncoder()
+	encoder := link.NewEncoder(0, true)
 	decoder := link.NewDecoder(0)
 	r := link.Request{ID: math.MaxUint64, Kind: "kind", Method: "Method", Key: "key"}
 	changes := []func(){
@@ -78,7 +71,7 @@ func TestAddressesArriveUnchanged(t *testing.T) {
 }
 
 func TestOnlyRepeatedAddressesGetNumbers(t *testing.T) {
-	encoder := newStreamEncoder()
+	encoder := link.NewEncoder(0, true)
 	decoder := link.NewDecoder(0)
 	r := link.Request{Kind: "kind", Method: "Method", Shard: 1, Epoch: 1, OneWay: true}
 	for i := range 100 {
@@ -99,16 +92,14 @@ func TestOnlyRepeatedAddressesGetNumbers(t *testing.T) {
 	}
 }
 
-// BenchmarkAddresses encodes and decodes one-way calls to few and to many actors. The numbers must pay for few, and cost little for many.
+// BenchmarkAddresses encodes and decodes one-way calls to few and to many actors.
 func BenchmarkAddresses(b *testing.B) {
 	for _, actors := range []int{64, 100_000} {
 		keys := make([]string, actors)
 		for i := range keys {
 			keys[i] = fmt.Sprint("account-", i)
 		}
-		for name, encoder := range map[string]*link.Encoder{"plain": link.NewEncoder(0, true), "numbered": newStreamEncoder()} {
-			b.Run(fmt.Sprintf("actors=%d/%s", actors, name), benchmarkStream(encoder, keys))
-		}
+		b.Run(fmt.Sprint("actors=", actors), benchmarkStream(link.NewEncoder(0, true), keys))
 	}
 }
 

@@ -111,7 +111,7 @@ func TestCodecKnowsEveryField(t *testing.T) {
 	progress := link.Frame{Progress: &link.Progress{ID: 1, Received: 1, Consumed: 1, Probe: 1}}
 	for _, f := range []link.Frame{request, response, progress, {Cancel: &link.Cancel{ID: 1}}} {
 		// The first request defines its route, and the second one its address.
-		encoder := newStreamEncoder()
+		encoder := link.NewEncoder(0, true)
 		var m linkv1.Batch
 		for range 2 {
 			b, err := tryEncode(encoder, f)
@@ -343,7 +343,7 @@ func TestEncodeAgreesWithDecoder(t *testing.T) {
 func FuzzDecoder(f *testing.F) {
 	g := generator{rand.New(rand.NewPCG(7, 8))}
 	for range 50 {
-		encoder := newStreamEncoder()
+		encoder := link.NewEncoder(0, true)
 		frame := g.frame()
 		var batch []byte
 		for range 3 { // the third request has the number of its address

@@ -24,14 +24,14 @@ const (
 type Encoder struct {
 	maxMessage int
 
-	// Only Append uses the tables. Each is nil if the stream does not have it.
+	// Only Append uses the tables. They are nil unless the frames are ordered.
 	routes    *sentRoutes
 	addresses *sentAddresses
 }
 
 // NewEncoder returns an Encoder for a receiver that accepts payloads of up to maxMessage bytes. 0 means
-// DefaultMaxMessage. With ordered set, the Encoder assigns numbers to routes. Then one Decoder must read all frames in
-// the order in which they were appended.
+// DefaultMaxMessage. With ordered set, the Encoder assigns numbers to routes and to frequent addresses. Then one Decoder
+// must read all frames in the order in which they were appended.
 func NewEncoder(maxMessage int, ordered bool) *Encoder {
 	if maxMessage <= 0 {
 		maxMessage = DefaultMaxMessage
@@ -39,13 +39,10 @@ func NewEncoder(maxMessage int, ordered bool) *Encoder {
 	e := &Encoder{maxMessage: maxMessage}
 	if ordered {
 		e.routes = new(sentRoutes)
+		e.addresses = &sentAddresses{seed: maphash.MakeSeed()}
 	}
 	return e
 }
-
-// NumberAddresses makes an ordered Encoder assign numbers to the addresses of frequent requests, too. Call it before the first frame, and
-// only if the protocol of the receiver has them. See Request.address in cajun.link.v1.
-func (e *Encoder) NumberAddresses() { e.addresses = &sentAddresses{seed: maphash.MakeSeed()} }
 
 // Append assigns the ID of a frame, appends the frame to a cajun.link.v1.Batch, and returns the extended slice. The
 // argument encoded must be the result of Encode of the same Encoder for f. Calls of Append must not be concurrent, but

@@ -26,7 +26,7 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)
 	s.ends = newShardEnds(s.ctx)
 	s.stored = journal.Shard{Journal: n.journal, ID: id, Fence: s.fence(), Index: k.index, TTL: k.ttl, KeepsPast: k.processes.KeepsPast,
-		LatestWake: k.latestWake, MayPack: n.allReadPacks}
+		LatestWake: k.latestWake}
 	takeover := attempt.Takeover{Epoch: epoch, AfterCrash: afterCrash, Began: n.Clock.Now()}
 	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Context: s.ctx, Takeover: takeover, Quarantine: &n.suspects,
 		Clock: n.Clock, Workers: n.outboxes,

@@ -230,7 +230,7 @@ func (c Queues) ChangeQueue(ctx context.Context, r *adminv1.ChangeQueueRequest) 
 	defer cancel()
 	if status, err := queue.Status(ctx); err == nil {
 		reply.Queue = describeQueue(actor.GetActor().GetKind(), r.GetKey(), actor.GetActor().GetNode(), status)
-		reply.Queue.Waiting = nil // the status of an older node lacks it
+		reply.Queue.Waiting = nil // only a list of the queues limits a clear
 	}
 	return reply, nil
 }

@@ -41,8 +41,7 @@ func (c *Cluster) GetStateSchemas(ctx context.Context, r *adminv1.GetStateSchema
 func (c *Cluster) schemasOf(ctx context.Context, kind string) (*adminv1.GetStateSchemasResponse, error) {
 	known, err := declared.Load(ctx, c.State, kind)
 	info, _ := c.Table.Kind(kind)
-	reply := &adminv1.GetStateSchemasResponse{Parts: make(map[string]*adminv1.Schemas), Shards: uint32(info.Shards), Home: info.Home,
-		CountsVersions: true}
+	reply := &adminv1.GetStateSchemasResponse{Parts: make(map[string]*adminv1.Schemas), Shards: uint32(info.Shards), Home: info.Home}
 	for part, schemas := range known {
 		all := new(adminv1.Schemas)
 		for _, s := range schemas {

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/nanos"
-	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 // This file bounds how far other nodes are ahead of this one. The record cannot tell, because nobody knows how long it was on its way.
@@ -70,14 +69,14 @@ func (c *Clock) BoundLag(ctx context.Context, ask Ask) {
 	c.setMaxOffset(maxOffset, isComplete)
 }
 
-// otherKeepers returns the sessions of the other keepers that know the question, the oldest one first. isOldest is true if this node is
+// otherKeepers returns the sessions of the other keepers, the oldest one first. isOldest is true if this node is
 // older than all of them.
 func (c *Clock) otherKeepers() (sessions []string, isOldest bool) {
 	for m := range c.cfg.View.Snapshot().All() {
 		switch {
 		case m.Session == c.cfg.Session.ID():
 			isOldest = len(sessions) == 0
-		case !m.ClientOnly && m.Protocol >= protocol.V7:
+		case !m.ClientOnly:
 			sessions = append(sessions, m.Session)
 		}
 	}

@@ -8,24 +8,10 @@ package model
 // returnsKept adds the event in which a called handler returns such an error. It follows call.keep and Scope.addResult.
 func (g *stepper) returnsKept(r, c int) {
 	at := g.site(r, c)
-	hasOldCaller := g.old.has(g.node(g.site(r, at.caller).actor))
-	if hasOldCaller && g.has(oldCallersGetNoKeep) {
-		g.step(label{"{call} may not keep its changes, and fails", r, c, 0}, func(u *lateState) {
-			g.prepare(u, r, c, 0)
-			g.dropChanges(u, r, c)
-			g.tellFailure(u, r, c)
-			g.reply(u, r, c)
-		})
-		return
-	}
-
 	g.step(label{"{call} returns an error, and keeps its changes", r, c, 0}, func(u *lateState) {
 		g.prepare(u, r, c, at.change)
 		if !g.has(keptChangesJoin) {
 			g.dropChanges(u, r, c)
-		}
-		if hasOldCaller { // its node takes over all parts of a failed call, and tells the handler that the call is undone
-			g.tellFailure(u, r, c)
 		}
 		g.reply(u, r, c)
 	})

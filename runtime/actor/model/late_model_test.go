@@ -43,7 +43,6 @@ const (
 	undeclaredMessagesWait                       // the one-way call of such an actor is stored with the transaction
 	keptChangesJoin                              // the caller of a handler that keeps its changes with an error takes them over
 	passedErrorsUndo                             // a handler that passes such an error on is undone with its calls
-	oldCallersGetNoKeep                          // a handler keeps nothing for a caller on a node of the release before
 	endOfLateRules
 
 	// callsTakeTurns is all that keeps the calls of goroutines apart.
@@ -62,8 +61,8 @@ type lateScene struct {
 	nodes string
 	// stateless has the actors without a state. Their only change is a one-way call of a method without a declared level.
 	stateless set
-	// keeps has the called actors whose handlers return an error that keeps their changes. old has the nodes that do not know such errors.
-	keeps, old set
+	// keeps has the called actors whose handlers return an error that keeps their changes.
+	keeps set
 	// timeouts is the number of calls that are given up. faults is that of partitions, lost writes and failed handlers.
 	timeouts, faults uint8
 	// attempts is the number of attempts that must be enough for the oldest transaction, or 0.

@@ -49,9 +49,8 @@ var (
 
 // These scenes have errors that keep the changes of their handlers.
 var (
-	throttled      = lateScene{calls: "0(1,2)/1", keeps: only(1), timeouts: 1, faults: 1}
-	passedOn       = lateScene{calls: "*(0(1),2)/1", keeps: only(1), faults: 1}
-	keptForOldNode = lateScene{calls: "0(1,2(1))/1", keeps: only(1), old: only(0), timeouts: 1}
+	throttled = lateScene{calls: "0(1,2)/1", keeps: only(1), timeouts: 1, faults: 1}
+	passedOn  = lateScene{calls: "*(0(1),2)/1", keeps: only(1), faults: 1}
 )
 
 // TestLateCallsModel checks that calls which are given up do no harm, and that the protocol alone ends all transactions after
@@ -103,7 +102,6 @@ func TestLateCallsModel(t *testing.T) {
 		"a called handler keeps its changes":                      throttled,
 		"its caller passes the error on":                          passedOn,
 		"its caller keeps its changes, too":                       {calls: "*(0(1),1)/1", keeps: only(0) | only(1), timeouts: 1, faults: 1},
-		"its caller is on a node of the release before":           keptForOldNode,
 		"it is on the root's node":                                {calls: "0(1,2,1)/1", nodes: "001", keeps: only(1), timeouts: 1},
 		"goroutines get errors that keep changes":                 {calls: "*{0(2),1}/1", keeps: only(1) | only(2), timeouts: 1},
 		"goroutines read":                                         {calls: "*{r0,r1}/0(1)", timeouts: 1, faults: 1},
@@ -206,7 +204,6 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"its one-way call waits for the commit", undeclaredMessagesWait, lateScene{calls: "0(1)", stateless: only(1), faults: 1}, storedTwice},
 		{"the changes that an error keeps join the transaction", keptChangesJoin, throttled, answeredAndLost},
 		{"a handler that passes such an error on is undone", passedErrorsUndo, passedOn, storedGivenUp},
-		{"nothing is kept for a caller of the release before", oldCallersGetNoKeep, keptForOldNode, storedGivenUp},
 	} {
 		tested |= c.without
 		t.Run(c.name, func(t *testing.T) { c.scene.find(t, c.without, c.want) })

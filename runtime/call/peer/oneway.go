@@ -10,7 +10,6 @@ import (
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/mono"
-	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
@@ -97,15 +96,9 @@ func (b *backpressure) noteRoom(id rpc.ActorID, sent int64, isCrowded bool) {
 	}
 }
 
-// hasBackpressure reports whether the peer's protocol has the tasks of this file.
-func (p *Peer) hasBackpressure() bool {
-	m := p.Member()
-	return m != nil && m.Protocol >= protocol.V7
-}
-
 // awaitRoom returns nil if a one-way call may be sent. After a failure, the call was not sent.
 func (p *Peer) awaitRoom(ctx context.Context, c *rpc.Call) *rpc.Failure {
-	if !p.backpressure.mustAsk(c.ActorID) || !p.hasBackpressure() {
+	if !p.backpressure.mustAsk(c.ActorID) {
 		return nil
 	}
 
@@ -152,7 +145,7 @@ func (p *Peer) countOneWay(size int) {
 	weight := int64(OneWayWeight(size))
 	sent := p.backpressure.sent.Add(weight)
 	isDue := sent/askEvery != (sent-weight)/askEvery
-	if isDue && p.hasBackpressure() {
+	if isDue {
 		p.run(askTimeout, func(ctx context.Context) {
 			_ = p.askForRoom(ctx, rpc.ActorID{}, 0) // otherwise a call asks at the end of the window
 		})
@@ -168,10 +161,6 @@ type fullReports struct {
 
 // ReportFull tells the peer to ask before its next one-way call to an actor. The zero ID stands for all actors. It does not block.
 func (p *Peer) ReportFull(id rpc.ActorID) {
-	if !p.hasBackpressure() {
-		return
-	}
-
 	rs := &p.reports
 	rs.mu.Lock()
 	defer rs.mu.Unlock()

@@ -71,11 +71,8 @@ type Shard struct {
 	KeepsPast time.Duration
 	// LatestWake returns when the jobs of an actor need it in memory, in Unix nanoseconds, or 0. It may be nil.
 	LatestWake func(*Actor) int64
-	// MayPack reports whether all nodes of the cluster can read packs. It must not block, and may be nil, which stands for false.
-	MayPack func() bool
 
 	hasData atomic.Bool
-	packing packing
 }
 
 // HasData reports whether Load has found a stored actor, or an actor has encoded a commit.

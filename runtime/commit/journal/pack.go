@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -20,8 +19,7 @@ import (
 //
 //   - All rows of a process are in one pack, or none is. A commit that changes one of them replaces that pack.
 //   - A process gets into a pack only with its start, and stays there while it is young, see isYoung.
-//   - An earlier release refuses to load an actor with packs. So they are short-lived: the owner unpacks them after maxPackAge and before a
-//     move, and makes none beside a node of such a release.
+//   - Packs are short-lived: the owner unpacks them after maxPackAge.
 
 const (
 	// maxPackBytes keeps a pack below the size from which PostgreSQL compresses a row. maxMemberBytes bounds the rows of one process in it.
@@ -129,7 +127,7 @@ func (a *Actor) repack(s *stage, c *state.Commit, isPrepared bool) {
 		return
 	}
 
-	mayPack := !isPrepared && !s.unpacks && a.shard.beginPacking(a.key)
+	mayPack := !isPrepared && !s.unpacks
 	s.repacking = &repacking{opened: stored.openedBy(s)}
 	var members []member
 	for _, p := range s.repacking.opened {
@@ -270,7 +268,6 @@ func (a *Actor) applyRepacking(s *stage) {
 	if len(a.packs) == 0 {
 		a.own().packs = nil
 	}
-	a.shard.notePacks(a.key, a.packs != nil)
 }
 
 func (all packs) add(more ...*pack) {
@@ -304,43 +301,4 @@ func (a *Actor) UnpackDue() int64 {
 		started = row.GetStartedNanos()
 	}
 	return nanos.Add(started, maxPackAge)
-}
-
-// packing knows which actors of a shard may have packs.
-type packing struct {
-	mu        sync.Mutex
-	isStopped bool
-	keys      map[string]bool
-}
-
-// beginPacking reports whether a commit of an actor may make packs. Then StopPacking returns its key.
-func (s *Shard) beginPacking(key string) bool {
-	if s.MayPack == nil || !s.MayPack() {
-		return false
-	}
-	s.notePacks(key, true)
-	s.packing.mu.Lock()
-	defer s.packing.mu.Unlock()
-	return !s.packing.isStopped
-}
-
-func (s *Shard) notePacks(key string, has bool) {
-	s.packing.mu.Lock()
-	defer s.packing.mu.Unlock()
-	if !has {
-		delete(s.packing.keys, key)
-		return
-	}
-	if s.packing.keys == nil {
-		s.packing.keys = make(map[string]bool)
-	}
-	s.packing.keys[key] = true
-}
-
-// StopPacking lets no commit pack further processes, and returns the keys of the actors that need a write with Unpacks.
-func (s *Shard) StopPacking() []string {
-	s.packing.mu.Lock()
-	defer s.packing.mu.Unlock()
-	s.packing.isStopped = true
-	return slices.Sorted(maps.Keys(s.packing.keys))
 }

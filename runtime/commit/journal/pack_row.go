@@ -73,7 +73,6 @@ func (a *Actor) loadPacks(rows []state.Row) error {
 
 		if a.packs == nil {
 			a.own().packs = make(packs)
-			a.shard.notePacks(a.key, true)
 		}
 		a.packs.add(p)
 	}

@@ -15,9 +15,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// loadPacking loads the actor "a" in a shard that may pack.
+// loadPacking loads the actor "a".
 func (b *fixture) loadPacking() (*journal.Actor, error) {
-	return (&journal.Shard{Journal: b.Journal, ID: shard, Fence: mine, MayPack: func() bool { return true }}).Load(b.t.Context(), "a")
+	return (&journal.Shard{Journal: b.Journal, ID: shard, Fence: mine}).Load(b.t.Context(), "a")
 }
 
 // unowned returns what the store has of the actor "a".

@@ -37,7 +37,7 @@ func (f *archiveFixture) timer(a *journal.Actor, name string) *statev1.StoredTas
 	return a.TimerNamed(name)
 }
 
-// dropTimerSummary writes the record of an actor again as v0.6.0 would.
+// dropTimerSummary writes the record of an actor again as v0.6.0 has stored it.
 func (f *archiveFixture) dropTimerSummary(key string) {
 	f.Helper()
 	id := state.Actor{Shard: shard, Key: key}

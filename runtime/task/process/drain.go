@@ -86,9 +86,6 @@ func (s *Processes) AwaitGap(ctx context.Context, finish func(context.Context) b
 // lateTime is how long a drain waits for the runs whose steps it has cancelled.
 const lateTime = time.Second
 
-// unpackTime is how long a drain waits for Shard.Unpack.
-const unpackTime = 5 * time.Second
-
 // Drain prepares the shard for its next owner. Steps may run for half of the time that ctx has left. Then it cancels them. New steps
 // begin only in the first half of that time, and only while a step from before the drain runs.
 func (s *Processes) Drain(ctx context.Context) {
@@ -106,14 +103,6 @@ func (s *Processes) Drain(ctx context.Context) {
 	if s.hasRuns() && !awaitSignal(ctx, s.idle, limit-time.Since(began)) {
 		s.eachRun(func(r *Run) { r.cancel(rpc.ErrMoved) })
 		awaitSignal(ctx, s.idle, lateTime)
-	}
-
-	// The next owner may run an earlier release.
-	end := time.Now().Add(unpackTime)
-	for _, ended := range s.Unpack() {
-		if s.Context.Err() == nil {
-			awaitSignal(ctx, ended, time.Until(end))
-		}
 	}
 }
 

@@ -20,9 +20,6 @@ type Shard interface {
 	ReadValue(ctx context.Context, key string, v collection.Value) ([]byte, error)
 	// Wake makes the actor call Processes.Start soon.
 	Wake(key string)
-	// Unpack gives the packed processes of all actors rows of their own, and lets no others be packed. It returns a channel for each of
-	// these actors, which is closed when that is stored or has failed.
-	Unpack() []<-chan struct{}
 	// NextNumber returns a number that is higher than all earlier ones of the shard, also those of earlier owners.
 	NextNumber() uint64
 	// Identify returns the ID of a step, which no other step of any process has.

@@ -321,6 +321,6 @@ func aboutDead(s *session, which *adminv1.DeadLetterSelection, format, ofProcess
 		if isWhole {
 			which.Until = slices.MaxFunc(all, func(x, y *adminv1.DeadLetter) int { return x.GetSince().AsTime().Compare(y.GetSince().AsTime()) }).GetSince()
 		}
-		return question(number, all), s.requireGuards(unguardedAdvice)
+		return question(number, all), nil
 	}
 }

@@ -126,16 +126,11 @@ func (c queueChange) clear(s *session, r *adminv1.ChangeQueueRequest, q *adminv1
 	waitingIn := func(n uint64) string { return plural(n, "waiting element", "waiting elements") + " of " + what }
 	question := func() (string, error) {
 		r.Shown = q.GetWaiting()
-		if r.GetShown() == nil {
-			return "", errOldOwner
-		}
-		return queueSentence(q) + fmt.Sprintf(c.question, waitingIn(r.GetShown().GetCount())), s.requireGuards(unguardedAdvice)
+		return queueSentence(q) + fmt.Sprintf(c.question, waitingIn(r.GetShown().GetCount())), nil
 	}
 
 	reply, err := change(s, question, s.ChangeQueue, r)
 	switch {
-	case err != nil && r.GetShown() != nil:
-		return guardedError(err)
 	case err != nil:
 		return err
 	case reply.GetDeleted() > 0:

@@ -15,8 +15,6 @@ import (
 
 	actors "github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cmd/cajun/internal/command"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/test/support/adminfake"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/programs/queues"
 )
@@ -82,24 +80,4 @@ func TestCommandsChangeOnlyWhatTheyHaveShown(t *testing.T) {
 	c.want(0, "dead --token none", "Worker/.* Parallel", "!number")
 	c.want(0, "events", `dead.letter queues.v1.Worker/w: `)
 	confirm(t, "dead discard --all", die, "cancelled without its compensations", "Discarded 1 dead letter.")
-}
-
-// oldConsole ignores the limits of changes.
-type oldConsole struct{ *adminfake.Service }
-
-func (o oldConsole) GetCluster(ctx context.Context, r *adminv1.GetClusterRequest) (*adminv1.GetClusterResponse, error) {
-	reply, err := o.Service.GetCluster(ctx, r)
-	reply.GuardsChanges = false
-	return reply, err
-}
-
-func TestOldNodeGetsNoLimitedChange(t *testing.T) {
-	api := adminfake.New()
-	start(t, oldConsole{api})
-	for _, line := range []string{"timers skip Account/acc-1 interest", "dead discard Account", "timers run Account/acc-1 interest -y --idempotency-key k"} {
-		confirm(t, line, func() {}, "node shop-0 is too old")
-	}
-	if changes := api.Changes(); len(changes) > 0 {
-		t.Errorf("the changes are %q", changes)
-	}
 }

@@ -165,9 +165,6 @@ func (t timerChange) command(g *globals) *cobra.Command {
 func (t timerChange) run(s *session, r *adminv1.ChangeTimerRequest) error {
 	switch {
 	case r.GetIdempotencyKey() != "":
-		if err := s.requireGuards("leave out --" + keyFlag); err != nil {
-			return err
-		}
 	case s.cmd.Flags().Changed(keyFlag):
 		return errors.New("nothing was changed, because --" + keyFlag + " is empty")
 	case t.addsUp():
@@ -175,9 +172,6 @@ func (t timerChange) run(s *session, r *adminv1.ChangeTimerRequest) error {
 	}
 
 	reply, err := change(s, func() (string, error) { return t.ask(s, r) }, s.ChangeTimer, r)
-	if r.GetDue() != nil {
-		err = guardedError(err)
-	}
 	if t.addsUp() && errors.Is(err, remote.ErrMayBeMade) {
 		return fmt.Errorf("%w; to repeat it without a second effect, add --%s %s", err, keyFlag, human.Clean(r.GetIdempotencyKey()))
 	}
@@ -211,7 +205,7 @@ func (t timerChange) ask(s *session, r *adminv1.ChangeTimerRequest) (string, err
 	if timer.GetInterval() == nil && t.change != adminv1.TimerChange_TIMER_CHANGE_REMOVE {
 		due += "It is the only one, so the timer is removed. "
 	}
-	return due + question, s.requireGuards(unguardedAdvice)
+	return due + question, nil
 }
 
 func noTimer(r *adminv1.ChangeTimerRequest) error {

@@ -627,8 +627,7 @@ type GetClusterResponse struct {
 	Paused bool `protobuf:"varint,7,opt,name=paused,proto3" json:"paused,omitempty"`
 	// What the operator of this request may do. Only a console sets it.
 	Permissions *Permissions `protobuf:"bytes,8,opt,name=permissions,proto3" json:"permissions,omitempty"`
-	// True if the node that has answered obeys the fields that limit a change to what an operator has seen, such as ChangeTimerRequest.due,
-	// and the idempotency keys of changes. Nodes of v0.6.0 ignore them.
+	// Always true: the node obeys the fields that limit a change to what an operator has seen. The command cajun of v0.7.0 expects it.
 	GuardsChanges bool `protobuf:"varint,9,opt,name=guards_changes,json=guardsChanges,proto3" json:"guards_changes,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5168,7 +5167,7 @@ type GetStateSchemasResponse struct {
 	Home       string        `protobuf:"bytes,6,opt,name=home,proto3" json:"home,omitempty"`
 	// The sessions that host the kind.
 	Hosts []string `protobuf:"bytes,7,rep,name=hosts,proto3" json:"hosts,omitempty"`
-	// Always true: the node can count the parts "NAME/versions/FROM-TO". The command cajun of v0.6.0 expects it.
+	// Never set. Only the command cajun of v0.6.0 has read it.
 	CountsVersions bool `protobuf:"varint,8,opt,name=counts_versions,json=countsVersions,proto3" json:"counts_versions,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
@@ -6586,8 +6585,7 @@ type ChangeTimerRequest struct {
 	Key    string                 `protobuf:"bytes,2,opt,name=key,proto3" json:"key,omitempty"`
 	Name   string                 `protobuf:"bytes,3,opt,name=name,proto3" json:"name,omitempty"`
 	Change TimerChange            `protobuf:"varint,4,opt,name=change,proto3,enum=cajun.admin.v1.TimerChange" json:"change,omitempty"`
-	// The due time that the operator has seen. A skip, a run or a removal fails with FAILED_PRECONDITION if the timer has another one, and
-	// with UNIMPLEMENTED if the actor's node is too old to check that.
+	// The due time that the operator has seen. A skip, a run or a removal fails with FAILED_PRECONDITION if the timer has another one.
 	Due *timestamppb.Timestamp `protobuf:"bytes,5,opt,name=due,proto3" json:"due,omitempty"`
 	// A repeat of the request with the same key has no further effect, and gets the first reply. The actor remembers it for 24 hours.
 	IdempotencyKey string `protobuf:"bytes,6,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`

@@ -177,7 +177,7 @@ type Queue struct {
 	// No run begins for so long, because of the rate or of a failure.
 	NextRunIn *durationpb.Duration `protobuf:"bytes,14,opt,name=next_run_in,json=nextRunIn,proto3" json:"next_run_in,omitempty"`
 	Rules     *QueueRules          `protobuf:"bytes,15,opt,name=rules,proto3" json:"rules,omitempty"`
-	// What a clear would delete. Missing in the reply to a change, and if the actor's node runs v0.6.0.
+	// What a clear would delete. Missing in the reply to a change.
 	Waiting       *WaitingElements `protobuf:"bytes,16,opt,name=waiting,proto3" json:"waiting,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -728,7 +728,7 @@ type ChangeQueueRequest struct {
 	Element uint64 `protobuf:"varint,5,opt,name=element,proto3" json:"element,omitempty"`
 	// Allows an actor that has never stored anything. Otherwise it is NOT_FOUND, because its key is probably mistyped.
 	AllowNew bool `protobuf:"varint,6,opt,name=allow_new,json=allowNew,proto3" json:"allow_new,omitempty"`
-	// Limits a clear to these elements, from Queue.waiting. It fails with UNIMPLEMENTED if the actor's node is too old for that.
+	// Limits a clear to these elements, from Queue.waiting.
 	Shown *WaitingElements `protobuf:"bytes,7,opt,name=shown,proto3" json:"shown,omitempty"`
 	// A repeat of the request with the same key has no further effect, and gets the first reply. The actor remembers it for 24 hours.
 	IdempotencyKey string `protobuf:"bytes,8,opt,name=idempotency_key,json=idempotencyKey,proto3" json:"idempotency_key,omitempty"`
@@ -828,7 +828,7 @@ type ChangeQueueResponse struct {
 	Changed bool `protobuf:"varint,1,opt,name=changed,proto3" json:"changed,omitempty"`
 	// The queue after the change. It is missing if the actor did not answer that in time.
 	Queue *Queue `protobuf:"bytes,2,opt,name=queue,proto3" json:"queue,omitempty"`
-	// The number of the elements that a clear has deleted. It is 0 if the actor's node runs v0.6.0, which does not count them.
+	// The number of the elements that a clear has deleted.
 	Deleted       uint64 `protobuf:"varint,3,opt,name=deleted,proto3" json:"deleted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

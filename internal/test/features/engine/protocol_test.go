@@ -38,15 +38,15 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 		member *statev1.Member
 		want   string
 	}{
-		"host without a number":   {&statev1.Member{Kinds: kinds, Phase: up}, "node other runs v0.2.0 or older, this one v0.7.0: stop all nodes first"},
-		"client without a number": {&statev1.Member{ClientOnly: true, Phase: up}, "node other runs v0.2.0 or older, this one v0.7.0"},
-		"host of 3":               {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, "node other runs v0.3.0, this one v0.7.0"},
-		"host of 5":               {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 5}, "node other runs v0.5.0, this one v0.7.0"},
-		"client of 5":             {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 5}, "node other runs v0.5.0, this one v0.7.0"},
-		"version before":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 6}, ""},
-		"next version":            {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 8}, ""},
-		"version after that":      {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 9}, "(protocol 9), this one v0.7.0"},
-		"with an unknown phase":   {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 9}, "(protocol 9), this one v0.7.0"},
+		"host without a number":   {&statev1.Member{Kinds: kinds, Phase: up}, "node other runs v0.2.0 or older, this one v0.8.0: stop all nodes first"},
+		"client without a number": {&statev1.Member{ClientOnly: true, Phase: up}, "node other runs v0.2.0 or older, this one v0.8.0"},
+		"host of 3":               {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 3}, "node other runs v0.3.0, this one v0.8.0"},
+		"host of 6":               {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 6}, "node other runs v0.6.0, this one v0.8.0"},
+		"client of 6":             {&statev1.Member{ClientOnly: true, Phase: up, Protocol: 6}, "node other runs v0.6.0, this one v0.8.0"},
+		"version before":          {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 7}, ""},
+		"next version":            {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 9}, ""},
+		"version after that":      {&statev1.Member{Kinds: kinds, Phase: up, Protocol: 10}, "(protocol 10), this one v0.8.0"},
+		"with an unknown phase":   {&statev1.Member{Kinds: kinds, Phase: 9, Protocol: 10}, "(protocol 10), this one v0.8.0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
@@ -103,7 +103,7 @@ func TestStartNextToOtherProtocols(t *testing.T) {
 	}
 }
 
-// TestOlderNodeJoinsDuringStart lets a node of v0.5.0 join after the starting node has looked at the members. The older one has seen
+// TestOlderNodeJoinsDuringStart lets a node of v0.6.0 join after the starting node has looked at the members. The older one has seen
 // no reason to stop, so this one must.
 func TestOlderNodeJoinsDuringStart(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
@@ -112,7 +112,7 @@ func TestOlderNodeJoinsDuringStart(t *testing.T) {
 		defer meta.Close()
 		defer records.Close()
 		join := func(ctx context.Context, _ string, _ *slog.Logger) (metadata.Store, state.Store, func() error, error) {
-			_, err := joinWithProtocol(ctx, meta, 5)
+			_, err := joinWithProtocol(ctx, meta, 6)
 			return nil, records, nil, err
 		}
 		node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(join),
@@ -120,7 +120,7 @@ func TestOlderNodeJoinsDuringStart(t *testing.T) {
 		if err == nil {
 			node.Close()
 		}
-		if err == nil || !strings.Contains(err.Error(), "node other runs v0.5.0, this one v0.7.0") {
+		if err == nil || !strings.Contains(err.Error(), "node other runs v0.6.0, this one v0.8.0") {
 			t.Errorf("the start returns %v", err)
 		}
 	})
@@ -161,10 +161,10 @@ func TestOutdatedNodeIsExpelled(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer node.Close()
-		for protocol := uint32(2); protocol <= 9; protocol++ {
+		for protocol := uint32(2); protocol <= 10; protocol++ {
 			key, err := joinWithProtocol(t.Context(), meta, protocol)
 			<-time.After(time.Second)
-			if _, stays, err2 := meta.Get(t.Context(), key); err != nil || err2 != nil || stays != (protocol >= 6) {
+			if _, stays, err2 := meta.Get(t.Context(), key); err != nil || err2 != nil || stays != (protocol >= 7) {
 				t.Errorf("the node with protocol %d is a member: %t (%v, %v)", protocol, stays, err, err2)
 			}
 		}

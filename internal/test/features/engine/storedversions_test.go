@@ -99,7 +99,7 @@ func TestNodeCountsWorkflowsByVersion(t *testing.T) {
 		reply, err := extend.Engine(v.mustStart(program)).Admin().GetStateSchemas(t.Context(),
 			&adminv1.GetStateSchemasRequest{Kind: "test.Bill", Count: []string{string(zero), string(first)}})
 		found := reply.GetStoredWork()
-		if err != nil || !reply.GetCountsVersions() || len(found) != 1 {
+		if err != nil || len(found) != 1 {
 			t.Fatalf("got %v, %v", found, err)
 		}
 		if found[0].GetPart() != string(zero) || storedwork.Text(found[0]) != "1 process, 1 dead letter" {

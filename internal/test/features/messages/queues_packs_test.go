@@ -146,7 +146,7 @@ func TestPackedJobsGetRowsWithAge(t *testing.T) {
 	})
 }
 
-func TestPackedJobsGetRowsBeforeMove(t *testing.T) {
+func TestPackedJobsMove(t *testing.T) {
 	withPackedJobs(t, func(w packedWorkers) {
 		owner := w.Owner(w.worker)
 		w.Must(w.handle("w", func(ctx context.Context, a *queues.Worker) error {
@@ -157,9 +157,7 @@ func TestPackedJobsGetRowsBeforeMove(t *testing.T) {
 		w.Must(w.Node(owner).Drain(w.TB.Context()))
 		w.Advance(time.Minute)
 		w.wantDoneInAnyOrder(span(1, 2*youngJobs)...)
-		if w.hasLoadedPack.Load() {
-			w.Error("the next owner has found a pack")
-		}
+		w.wantRows(0, 0, 0)
 	})
 }
 

@@ -21,11 +21,10 @@ import (
 const (
 	// present takes the place of a version for the code of this checkout.
 	present = "present"
-	// program, starter, renamer, alone, plain, notes, courier, throttle and mailer are the main packages of this folder.
+	// program, starter, renamer, alone, notes, courier, throttle and mailer are the main packages of this folder.
 	program, starter = "internal/test/released/update/program", "internal/test/released/update/starter"
 	renamer          = "internal/test/released/update/renamer"
 	alone            = "internal/test/released/update/alone"
-	plain            = "internal/test/released/update/plain"
 	notes            = "internal/test/released/update/notes"
 	courier          = "internal/test/released/update/courier"
 	throttle         = "internal/test/released/update/throttle"
@@ -34,7 +33,7 @@ const (
 
 // sources are the folders that a release gets from this checkout. It keeps its own folders testdata, because generated code compiles
 // only with the Cajun of its generator.
-var sources = []string{program, starter, renamer, alone, plain, notes, courier, throttle, mailer, "internal/test/released/forum"}
+var sources = []string{program, starter, renamer, alone, notes, courier, throttle, mailer, "internal/test/released/forum"}
 
 // builds has the binaries of one test run.
 var builds struct {
@@ -78,7 +77,7 @@ func compile(t *testing.T, version, pkg string) (binary string) {
 	if version != present {
 		source = released.Find(t, version).Checkout(t)
 	}
-	once, _ := builds.once.LoadOrStore(binary, sync.OnceValue(func() error { return build(checkout, source, version, pkg, binary) }))
+	once, _ := builds.once.LoadOrStore(binary, sync.OnceValue(func() error { return build(checkout, source, pkg, binary) }))
 	if err := once.(func() error)(); err != nil {
 		t.Fatal(err)
 	}
@@ -86,7 +85,7 @@ func compile(t *testing.T, version, pkg string) (binary string) {
 }
 
 // build compiles a package in the folder source. An overlay adds the sources of the checkout, so the folder stays as it is.
-func build(checkout, source, version, pkg, binary string) error {
+func build(checkout, source, pkg, binary string) error {
 	files := make(map[string]string)
 	for _, folder := range sources {
 		stale, _ := filepath.Glob(filepath.Join(source, folder, "*.go")) // the pattern is valid
@@ -112,9 +111,8 @@ func build(checkout, source, version, pkg, binary string) error {
 	if err := os.WriteFile(binary+".json", overlay, 0o600); err != nil {
 		return err
 	}
-	tag := strings.ReplaceAll(version, ".", "") // such as v060, for programs that use what a release lacks
 	// Without symbols for debuggers, the link takes less time.
-	cmd := exec.Command("go", "build", "-tags="+tag, "-overlay", binary+".json", "-ldflags=-s -w", "-o", binary, "./"+pkg)
+	cmd := exec.Command("go", "build", "-overlay", binary+".json", "-ldflags=-s -w", "-o", binary, "./"+pkg)
 	cmd.Dir, cmd.Env = source, append(os.Environ(), usermodule.Flags("-buildvcs=false"), "GOWORK=off")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("%s does not compile in %s: %w\n%s", pkg, source, err, out)

@@ -9,8 +9,8 @@ import (
 	"github.com/cajun-go/cajun/internal/test/released"
 )
 
-// TestFolderAfterKills kills programs that write to one folder: the newest release, this version, and the release again. Each one must
-// find all that the one before has acknowledged.
+// TestFolderAfterKills kills programs that write to one folder: the newest release, and then this version. Each one must find
+// all that the one before has acknowledged.
 func TestFolderAfterKills(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
@@ -18,7 +18,7 @@ func TestFolderAfterKills(t *testing.T) {
 		old := compile(t, version, alone)
 		next := compile(t, present, alone)
 		stored := 0
-		for _, binary := range []string{old, next, next, next, old, next} {
+		for _, binary := range []string{old, old, next, next, next} {
 			p := launch(t, binary, "alone", dir)
 			seen := 0
 			for line := range p.lines {

@@ -32,32 +32,6 @@ func TestKeptErrorsChangeHands(t *testing.T) {
 	})
 }
 
-// TestKeptErrorsBesideRelease checks that nodes of v0.6.0 report neither a rollback nor a success for an error that has kept its changes:
-// as its caller, and as the next owner of its actor.
-func TestKeptErrorsBesideRelease(t *testing.T) {
-	const version = "v0.6.0"
-	beside(t, version, func(t *testing.T) {
-		old := compile(t, version, throttle)
-		current := compile(t, present, throttle)
-		s := newEtcd(t)
-		owner := s.launch(current, "owner")
-		oldCaller := s.launch(old, "old-caller", "-client")
-		caller := s.launch(current, "caller", "-client")
-
-		wantResult(oldCaller, "alone a", "unavailable MaybeExecuted 1")
-		wantResult(caller, "alone a", "unavailable Kept 1")
-		wantResult(oldCaller, "nested b", "failed_precondition NotCommitted 1")
-		wantResult(caller, "nested b", "unavailable Kept 2")
-
-		next := s.launch(old, "next")
-		owner.terminate()
-		wantResult(oldCaller, "alone b", "unavailable MaybeExecuted 2")
-		wantResult(caller, "alone a", "unavailable MaybeExecuted 2")
-		wantResult(caller, "nested b", "unavailable MaybeExecuted 2")
-		next.terminate()
-	})
-}
-
 // wantResult lets a client of the program throttle make a call.
 func wantResult(from *process, call, result string) {
 	from.t.Helper()

@@ -5,7 +5,7 @@ package update
 import "testing"
 
 // outdated is the last release that cannot run beside this version. oldest is the next one, which runs beside both.
-const outdated, oldest = "v0.5.0", "v0.6.0"
+const outdated, oldest = "v0.6.0", "v0.7.0"
 
 // TestOutdatedRelease starts nodes of the release outdated and of this version beside one that works with both. The later one is refused.
 func TestOutdatedRelease(t *testing.T) {

@@ -109,58 +109,6 @@ func TestWorkflowsChangeHands(t *testing.T) {
 	})
 }
 
-// TestConvertedWorkflowsWaitForNewNode does the same with v0.6.0 and version 0. That release cannot run a process that this version has
-// converted or started. It leaves it alone, although it is due and gets its signal.
-func TestConvertedWorkflowsWaitForNewNode(t *testing.T) {
-	const release = "v0.6.0"
-	beside(t, release, func(t *testing.T) {
-		old := compile(t, release, courier)
-		current := compile(t, present, courier)
-		c := newErrands(t, 0)
-		change := c.hostChanger(0)
-		change(old)
-		c.begin("a-")
-		change(current)
-		c.carryOn("a-")
-		c.begin("b-")
-		change(old)
-
-		waiting := []string{"a-late", "a-late-large", "b-sleep", "b-wait", "b-job", "b-retry", "b-cancelled"}
-		steps, attempts := c.allSteps(), c.attemptsOf(waiting)
-		c.repair("b-retry")
-		for _, key := range waiting {
-			c.signal(key)
-		}
-		c.start(c.Run, "own", "sleep") // its end shows that the release has had time for the others
-		c.awaitStatus("own", adminv1.Process_STATUS_WAITING)
-		c.passUntilEnded(time.Hour, "own")
-		steps["own sleep"] = stepsOf0
-		c.wantSteps(steps)
-		if got := c.attemptsOf(waiting); !slices.Equal(got, attempts) {
-			t.Errorf("the processes have had the failed attempts %v, and now %v", attempts, got)
-		}
-
-		change(current)
-		c.carryOn("b-")
-		c.finish("a-")
-		c.finish("b-")
-		want := stepsAfterFinish("a-", 0)
-		maps.Copy(want, stepsAfterFinish("b-", 0))
-		want["own sleep"] = stepsOf0
-		c.wantSteps(want)
-	})
-}
-
-// attemptsOf returns the failed attempts of each open process of some actors.
-func (c *errands) attemptsOf(keys []string) (attempts []uint32) {
-	for _, key := range keys {
-		for _, p := range c.open(key) {
-			attempts = append(attempts, p.GetAttempts())
-		}
-	}
-	return attempts
-}
-
 // hostChanger returns a function that replaces the only host by a new one.
 func (c *errands) hostChanger(version uint32) func(binary string) {
 	var host *process

@@ -1,8 +1,8 @@
 // The dialog that asks before a change, and makes it.
 //
 // A question has these fields: title, text (paragraphs), action and keep (the names of its two buttons), danger, method, request, and
-// done, which returns the text for a reply. send replaces the function that makes the request. With isLimited, the request is only
-// for what the page has shown. once names a change that must not take effect twice.
+// done, which returns the text for a reply. send replaces the function that makes the request. once names a change that must
+// not take effect twice.
 import { html } from "htm/preact"
 import { useEffect, useRef, useState } from "preact/hooks"
 import { change } from "./api.js"
@@ -37,7 +37,7 @@ async function send(question) {
 function Confirm({ question, close, changed }) {
   const box = useRef()
   const [{ busy, error }, setState] = useState({})
-  const { say, cluster } = useCluster()
+  const { say } = useCluster()
   useEffect(() => box.current.showModal(), [])
   const run = async event => {
     event.preventDefault()
@@ -57,7 +57,6 @@ function Confirm({ question, close, changed }) {
     if (busy) say(`${question.action}: the request was already sent, and may take effect.`)
   }
   const earlier = !busy && unanswered.get(question.once)
-  const isUnsafe = (question.isLimited || question.once) && cluster.data && !cluster.data.guardsChanges
   const isSent = busy || earlier || error?.isOpen
   return html`<dialog ref=${box} aria-labelledby="ask" onCancel=${leave} onClose=${close}><form onSubmit=${run}>
     <h2 id="ask">${question.title}</h2>
@@ -65,10 +64,9 @@ function Confirm({ question, close, changed }) {
     ${busy && html`<p class="quiet" role="status">The request was sent. Closing this dialog does not take it back.</p>`}
     ${error && html`<p class="bad" role="alert">${error.message}</p>`}
     ${earlier && html`<p class="notice">The request of ${time(earlier.sent)} may have taken effect. Repeating it has no second effect.</p>`}
-    ${isUnsafe && html`<p class="bad">${cluster.data.answeredBy} is too old to do this safely. Use the dashboard of an updated node.</p>`}
     <footer>
       <button type="button" autofocus onClick=${() => (leave(), box.current.close())}>${isSent ? "Close" : question.keep}</button>
-      <button class=${question.danger ? "danger" : "primary"} disabled=${busy || isUnsafe}>${question.action}</button>
+      <button class=${question.danger ? "danger" : "primary"} disabled=${busy}>${question.action}</button>
     </footer>
   </form></dialog>`
 }

@@ -141,9 +141,9 @@ export function useRefusal(needsData = true) {
   if (permissions && needsData && !permissions.data) return "You do not have the permission Data."
 }
 
-// Action is a button for a change. It is disabled without the permissions, or with a reason in unless.
-export function Action({ needsData, unless, disabled, ...button }) {
-  const reason = useRefusal(needsData) ?? unless
+// Action is a button for a change. It is disabled without the permissions.
+export function Action({ needsData, disabled, ...button }) {
+  const reason = useRefusal(needsData)
   return html`<button ...${button} disabled=${disabled || !!reason} title=${reason || undefined} />`
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 )
 
 // This file adds idempotency keys, dead letters and ended processes to the load.
@@ -97,7 +98,7 @@ func (c *customer) visit(ctx context.Context, n int) error {
 
 // look checks that the clerk has not lost a dead letter or an ended process, and has none twice.
 func (c *customer) look(ctx context.Context) error {
-	shown, err := engineOf(c.node).Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: c.kind.Name, Key: c.key})
+	shown, err := extend.Engine(c.node).Admin().GetActor(ctx, &adminv1.GetActorRequest{Kind: c.kind.Name, Key: c.key})
 	if connect.CodeOf(err) == connect.CodeDeadlineExceeded && ctx.Err() == nil {
 		return nil // a node has only two seconds for the question of an operator. The audit asks until it has the answer.
 	} else if err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/extend"
 	forumv1 "github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1"
 	"github.com/cajun-go/cajun/internal/test/released/forum/testdata/gen/forum/v1/forumv1cajun"
 )
@@ -145,7 +146,7 @@ func (a *author) audit(ctx context.Context) error {
 func (a *author) auditHistory(ctx context.Context) error {
 	next := a.posts
 	for r := (&adminv1.ReadHistoryRequest{Kind: forumv1cajun.BoardKind, Key: a.board.Key()}); ; {
-		page, err := engineOf(a.node).Collections().ReadHistory(ctx, r)
+		page, err := extend.Engine(a.node).Collections().ReadHistory(ctx, r)
 		if err != nil {
 			return err
 		}

@@ -17,7 +17,6 @@ import (
 // largeBytes is the size of a request that is stored apart from its workflow.
 const largeBytes = 200 << 10
 
-// sagaVersion is not 0, because such workflows would wait for a new node after a downgrade.
 const sagaVersion = 1
 
 type (

@@ -108,7 +108,7 @@ type throttle struct{ attempts number }
 
 func (t *throttle) Try(context.Context, number) (number, error) {
 	t.attempts.Value++
-	return nil, keep(connect.NewError(connect.CodeUnavailable, "too many attempts"))
+	return nil, cajun.Keep(connect.NewError(connect.CodeUnavailable, "too many attempts"))
 }
 
 func (t *throttle) Count(context.Context, number) (number, error) { return t.attempts, nil }

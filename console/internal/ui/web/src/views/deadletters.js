@@ -30,7 +30,6 @@ const resend = ({ selection, letters, name, short, details, hasMore }) => ({
   method: "ResendDeadLetters",
   send: inPages("resent"),
   request: { selection },
-  isLimited: !selection.id,
   done: reply => `${plural(reply.resent ?? 0, "dead letter")} resent.`,
 })
 
@@ -48,7 +47,6 @@ const discard = ({ selection, letters, name, short, details, hasMore }) => ({
   method: "DiscardDeadLetters",
   send: inPages("discarded"),
   request: { selection },
-  isLimited: !selection.id,
   done: reply => `${plural(reply.discarded ?? 0, "dead letter")} discarded.`,
 })
 
@@ -130,11 +128,10 @@ export function DeadLetters({ query }) {
     .join(" ")
   const details = `${hasMore ? "That includes the other pages. " : ""}Dead letters from after ${date(until)} are left alone.`
   const all = { selection: { ...filter, until }, letters, name, short, details, hasMore }
-  const tooOld = !until && "The node is too old to limit this to the listed dead letters."
   const actions =
     letters.length > 0 &&
-    html`<${Action} needsData=${false} unless=${tooOld} onClick=${() => ask(resend(all))}>Resend all<//>
-    <${Action} unless=${tooOld} onClick=${() => ask(discard(all))}>Discard all<//>`
+    html`<${Action} needsData=${false} onClick=${() => ask(resend(all))}>Resend all<//>
+    <${Action} onClick=${() => ask(discard(all))}>Discard all<//>`
   return html`${dialog}<${Section} id="dead" title="Dead letters" actions=${actions}
     note="Async messages whose handlers failed repeatedly. They may still be retried.">
     <div class="filter">

@@ -48,13 +48,12 @@ const clear = ({ kind, key, method, waiting }) => ({
 
 function Actions({ queue: q, ask }) {
   const possible = { RETRY: q.failingElement, SKIP: q.failingElement, PAUSE: !q.paused, RESUME: q.paused }
-  const hasWaiting = Number(q.waiting ? (q.waiting.count ?? 0) : (q.length ?? 0) - (q.started ?? 0)) > 0
-  const tooOld = !q.waiting && `${q.node} is too old to delete only the shown elements. Use cajun queues clear --yes.`
+  const hasWaiting = Number(q.waiting?.count ?? 0) > 0
   return html`<span class="buttons">
     ${Object.keys(changes)
       .filter(to => possible[to])
       .map(to => html`<${Action} key=${to} onClick=${() => ask(change(q, to))}>${changes[to][0]}<//>`)}
-    ${hasWaiting && html`<${Action} unless=${tooOld} onClick=${() => ask(clear(q))}>Clear<//>`}
+    ${hasWaiting && html`<${Action} onClick=${() => ask(clear(q))}>Clear<//>`}
   </span>`
 }
 

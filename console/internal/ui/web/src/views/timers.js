@@ -32,7 +32,6 @@ const change = (timer, to) => {
     danger: to === "REMOVE" || to === "SKIP",
     method: "ChangeTimer",
     request: { kind, key, name, due, change: `TIMER_CHANGE_${to}` },
-    isLimited: !!due,
     once: addsUp && JSON.stringify(["timer", kind, key, name, to]),
     done: reply => (reply.found ? `${verb}: done.` : `${keyText(key)} no longer has the timer ${name}.`),
   }
