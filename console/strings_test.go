@@ -15,6 +15,7 @@ import (
 // harmless has the texts and bytes in replies that cannot have keys, states or errors of actors, or names that a handler has chosen.
 var harmless = []string{
 	// Names of clusters, nodes and sessions, their addresses, and the errors of the links between them.
+	"GetClusterResponse.cluster_version",
 	"GetClusterResponse.name", "GetClusterResponse.answered_by", "GetClusterResponse.missing", "Member.session", "Member.name",
 	"Member.address", "Member.gateway", "Member.version", "Member.reason", "UnreachablePeer.session", "UnreachablePeer.name",
 	"UnreachablePeer.error", "Shard.owner", "Shard.target", "ListActorsResponse.missing", "Actor.node", "Actor.session",

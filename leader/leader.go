@@ -1,8 +1,8 @@
 // Package leader implements the work that only one node of a cluster does at a time. The leader moves shards when members
-// join, leave, drain or become unreachable, and when the calls of homes are uneven for minutes.
+// join, leave, drain or become unreachable, and when the calls of homes are uneven for minutes. It also raises the cluster version.
 //
 // The cluster also works without a leader, because any node may claim a shard that has no owner. The leader only keeps
-// the shards evenly distributed. Each of its writes is conditional on its own election. So a leader that was replaced
+// the shards evenly distributed. Each of its moves is conditional on its own election. So a leader that was replaced
 // without noticing it can do no harm.
 package leader
 
@@ -161,6 +161,7 @@ func (l *Leader) startRole(ctx context.Context, r role) (end func()) {
 		l.cfg.Logger.Info("this node is the leader", "term", r.term)
 		traffic := make(chan reports)
 		work.Go(func() { l.keepBalance(ctx, r, traffic) })
+		work.Go(func() { l.raiseVersion(ctx) })
 		if l.cfg.Traffic != nil {
 			work.Go(func() { l.collectTraffic(ctx, traffic) })
 		}

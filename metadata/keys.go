@@ -45,7 +45,9 @@ func (s Space) Unbound() string { return s.root + "unbound" }
 func (s Space) Secret() string { return s.root + "secret" }
 
 // Lasting returns the prefixes of the keys that outlive the nodes. A copy of the cluster's metadata consists of them.
-func (s Space) Lasting() []string { return []string{s.ClusterID(), s.Time(), s.Kinds(), s.Shards()} }
+func (s Space) Lasting() []string {
+	return []string{s.ClusterID(), s.ClusterVersion(), s.Time(), s.Kinds(), s.Shards()}
+}
 
 // Closed returns the key that lists the latest sessions that have ended on purpose.
 func (s Space) Closed() string { return s.root + "closed" }
@@ -68,8 +70,18 @@ func (s Space) Member(session string) string { return s.Members() + session }
 
 // ParseMember returns the session of a member key. ok is false if key is not a member key.
 func (s Space) ParseMember(key string) (session string, ok bool) {
+	if key == s.ClusterVersion() {
+		return "", false
+	}
 	return parseElement(key, s.Members())
 }
+
+// ClusterVersionName is the last element of the key ClusterVersion. No session has this name.
+const ClusterVersionName = "cluster-version"
+
+// ClusterVersion returns the key of the cluster version, which has no lease. It begins with Members, so that one watch delivers it in
+// order with the members.
+func (s Space) ClusterVersion() string { return s.Members() + ClusterVersionName }
 
 // Report returns the key of a session's report about members that it cannot reach. The key is bound to the session's
 // lease. It begins with Members, so that one watch delivers members and reports in order.

@@ -24,13 +24,14 @@ const (
 	ActorUpkeep Work = "actor_upkeep"
 	KeyPruning  Work = "key_pruning"
 	Balancing   Work = "balancing"
+	Version     Work = "cluster_version"
 	Schemas     Work = "schemas"
 	Unserved    Work = "unserved_search"
 )
 
 // Works returns all sorts of work.
 func Works() []Work {
-	return []Work{SQLCopy, SQLViews, SQLIndexes, Refresh, Timers, Expiry, ActorUpkeep, KeyPruning, Balancing, Schemas, Unserved}
+	return []Work{SQLCopy, SQLViews, SQLIndexes, Refresh, Timers, Expiry, ActorUpkeep, KeyPruning, Balancing, Version, Schemas, Unserved}
 }
 
 // Task is one piece of work. No field may depend on an actor, so the kinds and shards of a node bound the number of tasks.

@@ -23,6 +23,9 @@ func (n *Parts) followMembers(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+	if err := n.view.Snapshot().CheckClusterVersion(); err != nil {
+		return err
+	}
 	// Unlike CheckProtocol, this also refuses a member whose record cannot be read.
 	return n.awaitMembers(ctx, func(m *member.Member) error {
 		return protocol.Check(m.Name, m.Protocol, "this one", protocol.Own)
@@ -43,6 +46,22 @@ func (n *Parts) awaitMembers(ctx context.Context, check func(*member.Member) err
 		return mismatch == nil
 	})
 	return mismatch
+}
+
+// checkVersions returns an error if the cluster version or a member rules out this release.
+func checkVersions(s *member.Snapshot) error {
+	if err := s.CheckClusterVersion(); err != nil {
+		return err
+	}
+	return firstMismatch(s, (*member.Member).CheckProtocol)
+}
+
+// raiseVersion lets a host do what the leader would do a moment later. So a new cluster has the version of this release before its first call.
+func (n *Parts) raiseVersion(ctx context.Context) error {
+	if n.config.ClientOnly {
+		return nil
+	}
+	return n.repeat(ctx, n.view.RaiseVersion)
 }
 
 // firstMismatch returns the first error of check for a member, or nil.

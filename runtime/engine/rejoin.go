@@ -156,9 +156,9 @@ func (n *Parts) checkSameCluster(ctx context.Context) error {
 	return checkProtocols(n.view.Snapshot())
 }
 
-// checkProtocols returns errCannotRejoin if a member has a release that this one cannot work with.
+// checkProtocols returns errCannotRejoin if the cluster version or a member rules out this release.
 func checkProtocols(members *member.Snapshot) error {
-	err := firstMismatch(members, (*member.Member).CheckProtocol)
+	err := checkVersions(members)
 	if err != nil {
 		return fmt.Errorf("%w: %w", errCannotRejoin, err)
 	}

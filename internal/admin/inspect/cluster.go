@@ -135,8 +135,10 @@ func (c *Cluster) GetCluster(ctx context.Context, r *adminv1.GetClusterRequest) 
 		}
 	}
 	reply.Missing, reply.Paused = missing, c.isPaused()
+	members := c.View.Snapshot()
+	reply.ClusterVersion = members.ClusterVersion().String()
 	first, _ := c.Leader.Leader()
-	for m := range c.View.Snapshot().All() {
+	for m := range members.All() {
 		out := describeMember(m)
 		out.Leader, out.Load = m.Session == first, loads[m.Session]
 		reply.Members = append(reply.Members, out)

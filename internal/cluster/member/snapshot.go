@@ -13,6 +13,7 @@ type Snapshot struct {
 	ages    ages
 	// unreachable contains the reasons why members are unreachable.
 	unreachable map[string]string
+	version     clusterVersion
 	revision    int64
 	generation  uint64
 	// changed is closed when the members change. advanced is also closed when only the revision increases.

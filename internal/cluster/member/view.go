@@ -194,12 +194,17 @@ func (v *View) reset(listed metadata.Snapshot) {
 	}
 	d := draft{Snapshot: *old}
 	d.revision = listed.Revision
+	d.version = clusterVersion{}
 	reports := v.reports
 	v.reports = make(map[string]storedReport)
 	// The oldest members come first, because members are kept in this order.
 	slices.SortFunc(listed.Entries, func(a, b metadata.Entry) int { return cmp.Compare(a.Created, b.Created) })
 	present := make(map[string]bool, old.Len())
 	for _, e := range listed.Entries {
+		if e.Key == v.space.ClusterVersion() {
+			d.version = decodeVersion(e)
+			continue
+		}
 		if v.putReport(e, false) {
 			continue
 		}
@@ -235,7 +240,12 @@ func (v *View) apply(b metadata.Batch) {
 		if ev.Entry.Modified <= old.revision {
 			continue
 		}
-		if v.putReport(ev.Entry, ev.Deleted) {
+		if ev.Entry.Key == v.space.ClusterVersion() {
+			d.version = clusterVersion{}
+			if !ev.Deleted {
+				d.version = decodeVersion(ev.Entry)
+			}
+		} else if v.putReport(ev.Entry, ev.Deleted) {
 			reported = true
 		} else if !ev.Deleted {
 			v.put(&d, ev.Entry)

@@ -124,7 +124,7 @@ func TestStoppedWorkflowIsReported(t *testing.T) {
 	c.Advance(time.Hour)
 	c.want(0, "waiting", `Order/17 Fulfil .*has stopped.*"rest".*"nap"`, "!cannot be delivered")
 	c.want(0, "waiting --token none", "has stopped", "!rest")
-	c.want(0, "status", "Problems", `Order/17 Fulfil .*has stopped`)
+	c.want(0, "status", "cluster version v0.8.0", "Problems", `Order/17 Fulfil .*has stopped`)
 	c.want(0, "processes cancel Order/17 Fulfil --compensate --yes", "stays stopped")
 
 	deploy("rest")

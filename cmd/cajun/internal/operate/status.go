@@ -37,8 +37,11 @@ func printStatus(s *session) error {
 	if s.output == asJSON {
 		return printJSON(s.out, c)
 	}
-	fmt.Fprintf(s.out, "Cluster %s: %s, reported by %s\n\n", human.Clean(c.GetName()),
-		plural(len(c.GetMembers()), "node", "nodes"), human.Clean(c.GetAnsweredBy()))
+	summary := plural(len(c.GetMembers()), "node", "nodes")
+	if version := c.GetClusterVersion(); version != "" {
+		summary += ", cluster version " + human.Clean(version)
+	}
+	fmt.Fprintf(s.out, "Cluster %s: %s, reported by %s\n\n", human.Clean(c.GetName()), summary, human.Clean(c.GetAnsweredBy()))
 	nodes := human.NewTable("NODE", "STATE", "ROLE", "UP", "SHARDS", "ACTORS", "RUNNING", "QUEUED", "HEAP", "VERSION",
 		"ADDRESS")
 	for _, m := range c.GetMembers() {

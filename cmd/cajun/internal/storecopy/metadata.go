@@ -25,7 +25,9 @@ const (
 func AwaitStopped(ctx context.Context, s metadata.Store, space metadata.Space) error {
 	for began := time.Now(); ; {
 		members, err := s.List(ctx, space.Members())
-		switch n := len(members.Entries); {
+		isVersion := func(e metadata.Entry) bool { return e.Key == space.ClusterVersion() }
+		ofNodes := slices.DeleteFunc(members.Entries, isVersion)
+		switch n := len(ofNodes); {
 		case err != nil:
 			return err
 		case n == 0:

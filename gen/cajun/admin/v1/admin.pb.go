@@ -629,8 +629,10 @@ type GetClusterResponse struct {
 	Permissions *Permissions `protobuf:"bytes,8,opt,name=permissions,proto3" json:"permissions,omitempty"`
 	// Always true: the node obeys the fields that limit a change to what an operator has seen. The command cajun of v0.7.0 expects it.
 	GuardsChanges bool `protobuf:"varint,9,opt,name=guards_changes,json=guardsChanges,proto3" json:"guards_changes,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	// The release whose formats the nodes write, such as "v0.8.0". Nodes of earlier releases are refused. A node of v0.7.0 leaves it out.
+	ClusterVersion string `protobuf:"bytes,10,opt,name=cluster_version,json=clusterVersion,proto3" json:"cluster_version,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *GetClusterResponse) Reset() {
@@ -724,6 +726,13 @@ func (x *GetClusterResponse) GetGuardsChanges() bool {
 		return x.GuardsChanges
 	}
 	return false
+}
+
+func (x *GetClusterResponse) GetClusterVersion() string {
+	if x != nil {
+		return x.ClusterVersion
+	}
+	return ""
 }
 
 // Permissions are those of an operator.
@@ -7865,7 +7874,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x1acajun/admin/v1/admin.proto\x12\x0ecajun.admin.v1\x1a\x1acajun/admin/v1/queue.proto\x1a\x1ccajun/effect/v1/effect.proto\x1a\x1ecajun/history/v1/history.proto\x1a\x1egoogle/protobuf/duration.proto\x1a\x1fgoogle/protobuf/timestamp.proto\"4\n" +
 	"\x11GetClusterRequest\x12\x1f\n" +
 	"\vwith_shards\x18\x01 \x01(\bR\n" +
-	"withShards\"\xee\x02\n" +
+	"withShards\"\x97\x03\n" +
 	"\x12GetClusterResponse\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1f\n" +
 	"\vanswered_by\x18\x02 \x01(\tR\n" +
@@ -7876,7 +7885,9 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\amissing\x18\x06 \x03(\tR\amissing\x12\x16\n" +
 	"\x06paused\x18\a \x01(\bR\x06paused\x12=\n" +
 	"\vpermissions\x18\b \x01(\v2\x1b.cajun.admin.v1.PermissionsR\vpermissions\x12%\n" +
-	"\x0eguards_changes\x18\t \x01(\bR\rguardsChanges\";\n" +
+	"\x0eguards_changes\x18\t \x01(\bR\rguardsChanges\x12'\n" +
+	"\x0fcluster_version\x18\n" +
+	" \x01(\tR\x0eclusterVersion\";\n" +
 	"\vPermissions\x12\x12\n" +
 	"\x04data\x18\x01 \x01(\bR\x04data\x12\x18\n" +
 	"\achanges\x18\x02 \x01(\bR\achanges\"\xb6\x02\n" +

@@ -24,6 +24,7 @@ import (
 	"github.com/cajun-go/cajun/metadata"
 	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/runtime/dispatch"
+	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 )
@@ -169,6 +170,78 @@ func TestOutdatedNodeIsExpelled(t *testing.T) {
 			}
 		}
 	})
+}
+
+// TestClusterVersionWaitsForOlderNodes checks that the leader raises the version when the last older node has left.
+func TestClusterVersionWaitsForOlderNodes(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		start := func(meta metadata.Store) (version func() string) {
+			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithTransport(memlink.NewNetwork().Transport()), harness.Quiet())
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Cleanup(func() { node.Close() })
+			return func() string {
+				return engine.PartsOf(extend.Engine(node)).Members().ClusterVersion().String()
+			}
+		}
+		fresh, mixed := memmeta.New(), memmeta.New()
+		t.Cleanup(func() { fresh.Close(); mixed.Close() })
+		if got := start(fresh)(); got != "v0.8.0" {
+			t.Errorf("a new cluster has the version %s", got)
+		}
+
+		older, err := joinWithProtocol(t.Context(), mixed, 7)
+		if err != nil {
+			t.Fatal(err)
+		}
+		version := start(mixed)
+		<-time.After(time.Minute)
+		if got := version(); got != "v0.7.0" {
+			t.Errorf("beside an older node, the cluster has the version %s", got)
+		}
+		_, err = mixed.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Delete(older)}})
+		<-time.After(time.Second)
+		if got := version(); err != nil || got != "v0.8.0" {
+			t.Errorf("after the older node has left, the cluster has the version %s: %v", got, err)
+		}
+	})
+}
+
+// TestStartInUpgradedCluster starts a node after a later release has raised the cluster version, before the start or during it.
+func TestStartInUpgradedCluster(t *testing.T) {
+	for _, isDuringStart := range []bool{false, true} {
+		bubble.Test(t, func(t *testing.T) {
+			meta := memmeta.New()
+			records := memstate.New()
+			defer meta.Close()
+			defer records.Close()
+			raise := func() error {
+				key := harness.Must(metadata.NewSpace(cajun.DefaultCluster)).ClusterVersion()
+				value := harness.Must(proto.Marshal(&statev1.ClusterVersion{Version: 8, Minimum: 9}))
+				_, err := meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(key, value, 0)}})
+				return err
+			}
+			open := func(context.Context, string, *slog.Logger) (metadata.Store, state.Store, func() error, error) {
+				if !isDuringStart {
+					t.Error("the node has opened the state store")
+				}
+				return nil, records, nil, raise()
+			}
+			if !isDuringStart && raise() != nil {
+				t.Fatal("the version is not raised")
+			}
+
+			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(open),
+				cajun.WithTransport(memlink.NewNetwork().Transport()), harness.Quiet())
+			if err == nil {
+				node.Close()
+			}
+			if err == nil || !strings.Contains(err.Error(), "the cluster was upgraded to a version after v0.8.0") {
+				t.Errorf("the start returns %v", err)
+			}
+		})
+	}
 }
 
 // TestListOfDeadLettersIsRefused sends a request that only stands for a read of the store. It must not pass for an empty list.

@@ -73,7 +73,7 @@ func TestInvoicesBesideRelease(t *testing.T) { besideNewest(t, invoicesBesideRel
 
 func invoicesBesideRelease(t *testing.T, released string) {
 	ctx := t.Context()
-	s := newPostgres(t)
+	s := newPostgres(t).keepVersion()
 	db := pgtest.Connect(t, s.address)
 	db.Do("create table invoices (counter text, number int, ref text unique, cents int check (cents > 0), primary key (counter, number))")
 	k := billers{kind: &cajun.Kind{Name: "probe.v1.Biller", Delivery: guarantee.ExactlyOnce}}

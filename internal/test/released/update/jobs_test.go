@@ -38,8 +38,8 @@ type postOffice struct {
 }
 
 // newPostOffice fills the queue, and leaves it paused.
-func newPostOffice(t *testing.T) *postOffice {
-	o := &postOffice{stores: newPostgres(t), current: compile(t, present, mailer), attempts: filepath.Join(t.TempDir(), "attempts")}
+func newPostOffice(t *testing.T, s stores) *postOffice {
+	o := &postOffice{stores: s, current: compile(t, present, mailer), attempts: filepath.Join(t.TempDir(), "attempts")}
 	first := o.host(o.current)
 	pid := mail.NewPid(o.node(cajun.WithClientOnly()))
 	o.queue = cajun.QueueOf(pid.Send)
@@ -145,7 +145,7 @@ func (o *postOffice) finish(binary string) {
 // TestJobsKeepTheirKeysThroughKills checks the crashes of nodes whose running jobs share rows.
 func TestJobsKeepTheirKeysThroughKills(t *testing.T) {
 	t.Parallel()
-	o := newPostOffice(t)
+	o := newPostOffice(t, newPostgres(t))
 	o.killWithPacks(o.current)
 	o.killWithPacks(o.current)
 	o.finish(o.current)
@@ -156,7 +156,7 @@ func TestPackedJobsChangeHands(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
 		old := compile(t, version, mailer)
-		o := newPostOffice(t)
+		o := newPostOffice(t, newPostgres(t).keepVersion())
 		o.killWithPacks(old)
 		o.killWithPacks(o.current)
 		o.finish(old)

@@ -15,7 +15,7 @@ func TestKeptErrorsChangeHands(t *testing.T) {
 	beside(t, version, func(t *testing.T) {
 		old := compile(t, version, throttle)
 		current := compile(t, present, throttle)
-		s := newEtcd(t)
+		s := newEtcd(t).keepVersion()
 		owner := s.launch(current, "owner")
 		oldCaller := s.launch(old, "old-caller", "-client")
 		caller := s.launch(current, "caller", "-client")

@@ -23,7 +23,7 @@ func TestMatchesThroughUpdate(t *testing.T) { besideNewest(t, matchesThroughUpda
 
 func matchesThroughUpdate(t *testing.T, old string) {
 	current := compile(t, present, program)
-	s := newPostgres(t)
+	s := newPostgres(t).keepVersion()
 	nodes := make([]*process, 3)
 	for i := range nodes {
 		nodes[i] = s.launch(old, fmt.Sprint("released-", i), "-matches")

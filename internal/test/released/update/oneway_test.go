@@ -42,7 +42,7 @@ const queuedNotes = 20
 
 // drainWithNotes sends notes, drains their owner, and sends one more. It returns the numbers of those that have run, in their order.
 func drainWithNotes(t *testing.T, senderBinary, ownerBinary, nextBinary string) (ran []int) {
-	s := newEtcd(t)
+	s := newEtcd(t).keepVersion()
 	owner := s.launch(ownerBinary, "owner")
 	sender := s.launch(senderBinary, "sender", "-client")
 	send := func(n int) {

@@ -21,7 +21,7 @@ import (
 func TestRenameUnderLoad(t *testing.T) {
 	version := released.Newest(t).Version
 	beside(t, version, func(t *testing.T) {
-		s := newPostgres(t)
+		s := newPostgres(t).keepVersion()
 		old := compile(t, version, renamer)
 		next := compile(t, present, renamer)
 		nodes := []*process{s.launch(old, "old-0"), s.launch(old, "old-1")}

@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
 	"github.com/cajun-go/cajun/cajunpg"
+	"github.com/cajun-go/cajun/internal/test/released"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
@@ -61,6 +62,13 @@ func (s stores) node(options ...cajun.Option) *cajun.Node {
 func (s stores) launch(binary, name string, args ...string) *process {
 	s.t.Helper()
 	return launch(s.t, binary, name, slices.Concat(args, s.args, []string{"-name", name})...)
+}
+
+// keepVersion starts a client of the newest release. While that runs, the cluster version stays, so that nodes of the release can join.
+func (s stores) keepVersion() stores {
+	s.t.Helper()
+	s.launch(compile(s.t, released.Newest(s.t).Version, starter), "old bystander", "-client")
+	return s
 }
 
 // refuse starts a program that must fail with a text.

@@ -20,7 +20,7 @@ import (
 func TestCalendarTimers(t *testing.T) { besideNewest(t, calendarTimers) }
 
 func calendarTimers(t *testing.T, released string) {
-	s := newEtcd(t)
+	s := newEtcd(t).keepVersion()
 	old := s.launch(released, "old")
 	// Only a host follows the cluster's time, and can move it.
 	client := s.node(cajun.Host(&cajun.Kind{Name: "update.v1.Idle", Shards: 1}, func(self *cajun.Self) (*cajun.Self, error) { return self, nil }))

@@ -23,7 +23,7 @@ func TestSeveralUniqueFields(t *testing.T) { besideNewest(t, severalUniqueFields
 func severalUniqueFields(t *testing.T, released string) {
 	type text = wrapperspb.StringValue
 	ctx := t.Context()
-	s := newPostgres(t)
+	s := newPostgres(t).keepVersion()
 	kind := &cajun.Kind{Name: "probe.v1.Shelf", Shards: 8, Delivery: guarantee.ExactlyOnce,
 		Indexes: []cajun.Index{{Name: "!1:bytes,=2:int", Fields: "email, floor"}}}
 	set := cajun.NewMethod[*text, *text](kind, "Set", cajun.MethodOptions{})

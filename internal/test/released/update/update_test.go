@@ -24,8 +24,8 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
-// TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. Then it returns all of them to the
-// released version, and upgrades again. Clients of both versions make calls and keep watches open all the time. No call may fail, and
+// TestRollingUpdate replaces the three nodes of a cluster by nodes of this version. While an old client keeps the cluster version,
+// it returns them to the released version, and upgrades again. Clients of both versions make calls and keep watches open all the time. No call may fail, and
 // each one must have its effect once.
 func TestRollingUpdate(t *testing.T) {
 	t.Parallel()
@@ -67,7 +67,7 @@ func (c *cluster) update(released, current string) {
 		}
 	}
 	stopWeb()
-	for i, old := range nodes { // v0.6.0 leaves the workflows of version 0 that this version has begun
+	for i, old := range nodes {
 		nodes[i] = c.start(current, fmt.Sprint("again-", i))
 		c.stop(old)
 	}

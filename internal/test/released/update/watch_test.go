@@ -51,7 +51,7 @@ func (t *teller) Get(ctx context.Context, _ *livev1.Text) (*livev1.Text, error) 
 func TestWatchesDuringUpdate(t *testing.T) { besideNewest(t, watchesDuringUpdate) }
 
 func watchesDuringUpdate(t *testing.T, released string) {
-	s := newEtcd(t)
+	s := newEtcd(t).keepVersion()
 	current := compile(t, present, program)
 	host := s.launch(released, "old")
 	node := s.node(livev1cajun.HostDraft(func(self *cajun.Self) (*teller, error) { return &teller{self: self}, nil }))

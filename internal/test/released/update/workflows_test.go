@@ -209,7 +209,7 @@ type errands struct {
 
 // newErrands returns a cluster without couriers, whose client knows this version of the processes.
 func newErrands(t *testing.T, version uint32) *errands {
-	c := &errands{Errand: errand.New(cajun.MethodOptions{Version: version}), t: t, stores: newPostgres(t),
+	c := &errands{Errand: errand.New(cajun.MethodOptions{Version: version}), t: t, stores: newPostgres(t).keepVersion(),
 		steps: make(map[string][]string), keys: make(map[string]string), paddings: make(map[string]int), isRepaired: make(map[string]bool)}
 	server := httptest.NewServer(c)
 	t.Cleanup(server.Close)

@@ -1,4 +1,4 @@
-// Starter is a small node for the test of an outdated release in the parent folder. It also compiles with that release.
+// Starter is a small node for the tests of versions in the parent folder. It also compiles with an outdated release.
 package main
 
 import (
@@ -15,16 +15,22 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/cajunetcd"
+	"github.com/cajun-go/cajun/cajunpg"
 )
 
 func main() {
 	name := flag.String("name", "", "name of the node")
 	etcd := flag.String("etcd", "", "URL of etcd")
+	postgres := flag.String("postgres", "", "connection string of PostgreSQL, instead of -etcd")
 	client := flag.Bool("client", false, "host no actors")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *client, cajunetcd.With(clientv3.Config{Endpoints: []string{*etcd}}), cajun.WithName(*name),
+	stores := cajunetcd.With(clientv3.Config{Endpoints: []string{*etcd}})
+	if *postgres != "" {
+		stores = cajunpg.With(*postgres)
+	}
+	if err := run(ctx, *client, stores, cajun.WithName(*name),
 		cajun.WithLogger(slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn})))); err != nil {
 		fmt.Fprintln(os.Stderr, *name, err)
 		os.Exit(1)
