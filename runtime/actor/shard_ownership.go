@@ -7,6 +7,7 @@ import (
 	"time"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/stall"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
@@ -20,13 +21,15 @@ import (
 
 // This file begins and ends the ownership of a shard.
 
+func (n *node) clusterVersion() protocol.Version { return n.View.Snapshot().ClusterVersion() }
+
 func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool) *Shard {
 	s := &Shard{node: n, kind: k, id: id, epoch: epoch, ownership: n.members.ownerships.Add(1),
 		idle: sleep.NewBell(), actors: make(map[string]*activation)}
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)
 	s.ends = newShardEnds(s.ctx)
 	s.stored = journal.Shard{Journal: n.journal, ID: id, Fence: s.fence(), Index: k.index, TTL: k.ttl, KeepsPast: k.processes.KeepsPast,
-		LatestWake: k.latestWake}
+		LatestWake: k.latestWake, ClusterVersion: n.clusterVersion}
 	takeover := attempt.Takeover{Epoch: epoch, AfterCrash: afterCrash, Began: n.Clock.Now()}
 	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Context: s.ctx, Takeover: takeover, Quarantine: &n.suspects,
 		Clock: n.Clock, Workers: n.outboxes,

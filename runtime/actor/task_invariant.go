@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/task/process"
 )
 
@@ -118,7 +119,7 @@ func (d *durable) addTasks(work *dueWork, isResending bool) (hasSuspect bool) {
 	j := d.journal
 
 	for _, row := range j.Timers {
-		work.add("a timer", max(row.GetDueNanos(), row.GetRetry().GetRetryNanos()), postponement)
+		work.add("a timer", journal.WakeTime(row), postponement)
 		hasSuspect = hasSuspect || row.GetRetry().GetCrashes() > 0
 	}
 

@@ -45,7 +45,7 @@ func (p Pid) TimerStatus(ctx context.Context, name string) (TimerStatus, error) 
 	d := deref(p.from)
 	kind, _ := d.kindInfo(p.kind)
 	s := TimerStatus{Method: d.methodName(kind.Identity, row.GetMessage().GetMethod()), Next: time.Unix(0, row.GetDueNanos()).UTC(),
-		Paused: journal.IsPaused(row), Attempts: int(row.GetRetry().GetAttempts()), Reason: row.GetRetry().GetReason()}
+		Paused: row.GetIsPaused(), Attempts: int(row.GetRetry().GetAttempts()), Reason: row.GetRetry().GetReason()}
 	s.Cron, s.Zone = calendar.Split(row.GetMessage().GetCalendar())
 	if s.Cron == "" {
 		s.Every = time.Duration(row.GetEveryNanos())
@@ -72,6 +72,7 @@ func (p Pid) readTimer(ctx context.Context, name string) (*statev1.StoredTask, e
 	if err := proto.Unmarshal(reply.GetAnswer(), row); err != nil {
 		return nil, rpc.Unreadable(err).Err()
 	}
+	journal.UpgradeTimer(row)
 	return row, nil
 }
 

@@ -85,7 +85,7 @@ func addStored(reply *adminv1.GetActorResponse, j *journal.Actor) {
 
 func describeTimer(kind, key, name string, row *statev1.StoredTask) *adminv1.Timer {
 	t := &adminv1.Timer{Kind: kind, Key: key, Name: name, Method: row.GetMessage().GetMethod(), Due: timestampOfNanos(row.GetDueNanos()),
-		Calendar: row.GetMessage().GetCalendar(), Paused: journal.IsPaused(row)}
+		Calendar: row.GetMessage().GetCalendar(), Paused: row.GetIsPaused()}
 	if every := row.GetEveryNanos(); every > 0 {
 		t.Interval = durationpb.New(time.Duration(every))
 	}

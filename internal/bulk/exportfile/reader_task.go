@@ -11,6 +11,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
@@ -49,7 +50,7 @@ func (r *Reader) task(l *line) (*statev1.StoredTask, error) {
 	to := t.GetMessage().GetAudience()
 	switch {
 	case isStep != (t.GetStep() != nil), isQueue != (t.GetQueue() != nil), (l.Type == "ended_process") != (t.GetPast() != nil),
-		(l.Type == resultLine) != (t.GetResult().GetNumber() != 0),
+		(l.Type == resultLine) != (t.GetResult().GetNumber() != 0), t.GetIsPaused() && l.Type != "timer",
 		!isStep && !isQueue && t.GetMessage() == nil, t.GetHold() != nil, t.GetIsHeld(), to != nil && l.Type != "sent":
 		return nil, fmt.Errorf("the value does not fit the type %q", l.Type)
 	case to.GetCollection() != 0 || len(to.GetSpans()) > 0:
@@ -90,6 +91,9 @@ func (r *Reader) readTask(l *line) error {
 	t, err := r.task(l)
 	if err != nil {
 		return err
+	}
+	if of.stored == journal.Timer {
+		journal.UpgradeTimer(t)
 	}
 	if of.isNamed() != (l.Number == 0) || (!of.isNamed() && l.Name != "") {
 		return errors.New("timers, queues and results have a name, and other work has a number above 0")
@@ -238,7 +242,7 @@ func (r *Reader) complete(l *line, t *statev1.StoredTask, runs bool) ([]byte, er
 		return nil, err
 	}
 	r.findOldKeysInTask(l.Name, t)
-	return encode(t)
+	return encode(journal.InFormatOf(protocol.V7, t)) // each owner reads that
 }
 
 func (r *Reader) setRequest(l *line, m *statev1.Message, receiver *pair, runs bool) error {

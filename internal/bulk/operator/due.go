@@ -20,7 +20,7 @@ func DueOf(kind string, sort journal.TaskSort, t *statev1.StoredTask, now int64)
 	m := t.GetMessage()
 	w := &adminv1.DueWork{Sort: adminv1.DueWork_SORT_MESSAGE, Kind: cmp.Or(m.GetKind(), kind), Method: m.GetMethod(), Count: 1}
 	switch {
-	case sort == journal.Timer && t.GetDueNanos() <= now && !journal.IsPaused(t):
+	case sort == journal.Timer && t.GetDueNanos() <= now && !t.GetIsPaused():
 		w.Sort = adminv1.DueWork_SORT_TIMER
 	case sort == journal.Queued:
 		w.Sort = adminv1.DueWork_SORT_QUEUED

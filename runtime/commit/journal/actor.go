@@ -14,6 +14,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/state"
 )
@@ -71,8 +72,18 @@ type Shard struct {
 	KeepsPast time.Duration
 	// LatestWake returns when the jobs of an actor need it in memory, in Unix nanoseconds, or 0. It may be nil.
 	LatestWake func(*Actor) int64
+	// ClusterVersion returns the version whose formats commits may have. It must not block. nil stands for protocol.Own.
+	ClusterVersion func() protocol.Version
 
 	hasData atomic.Bool
+}
+
+// ClusterVersion returns the version for InFormatOf.
+func (a *Actor) ClusterVersion() protocol.Version {
+	if a.shard.ClusterVersion == nil {
+		return protocol.Own
+	}
+	return a.shard.ClusterVersion()
 }
 
 // HasData reports whether Load has found a stored actor, or an actor has encoded a commit.

@@ -14,6 +14,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/state"
 )
@@ -78,7 +79,7 @@ func (a *Actor) encode(s *stage) (state.Commit, []byte, error) {
 		return c, nil, notEncoded(err)
 	}
 	if s.cleared || len(s.changes) > 0 {
-		if err := s.addItemRows(&c); err != nil {
+		if err := s.addItemRows(&c, a.ClusterVersion()); err != nil {
 			return c, nil, notEncoded(err)
 		}
 	}
@@ -152,7 +153,7 @@ func (a *Actor) replyRows(s *stage) (rows []state.Row, err error) {
 }
 
 // addItemRows adds the changes of items to a commit.
-func (s *stage) addItemRows(c *state.Commit) error {
+func (s *stage) addItemRows(c *state.Commit, version protocol.Version) error {
 	if s.replaced {
 		c.DeletePrefixes = replacedRows()
 	} else if s.cleared {
@@ -174,7 +175,10 @@ func (s *stage) addItemRows(c *state.Commit) error {
 			staged := asStaged().Size(row)
 			invariant.Check(staged == proto.Size(row), "nobody modifies a staged row")
 		}
-		value, err := asStaged().Marshal(row)
+		stored := InFormatOf(version, row)
+		options := asStaged()
+		options.UseCachedSize = stored == row // nobody has measured a copy
+		value, err := options.Marshal(stored)
 		if err != nil {
 			return err
 		}

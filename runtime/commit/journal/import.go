@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/state"
 )
@@ -53,6 +54,9 @@ func ReadImported(name string, value []byte) (r ImportedRow, err error) {
 	if err != nil {
 		return r, err
 	}
+	if strings.HasPrefix(name, timerRow) {
+		UpgradeTimer(r.task)
+	}
 	switch m := r.task.GetMessage(); {
 	case strings.HasPrefix(name, deadRow) && KeepsNumber(r.task):
 		return r, errors.New("it is a dead letter that its receiver would have to recognize by its number")
@@ -70,12 +74,12 @@ func (r ImportedRow) Size() int {
 	return len(r.name) + proto.Size(r.task) + proto.Size(r.key) + expiry
 }
 
-// Encode returns the value of the row.
-func (r ImportedRow) Encode() ([]byte, error) {
+// Encode returns the value of the row for a cluster with this version.
+func (r ImportedRow) Encode(version protocol.Version) ([]byte, error) {
 	if r.key != nil {
 		return proto.Marshal(r.key)
 	}
-	return proto.Marshal(r.task)
+	return proto.Marshal(InFormatOf(version, r.task))
 }
 
 // IsWork reports whether the row would make anything run.

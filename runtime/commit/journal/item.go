@@ -299,11 +299,8 @@ func (it *items) load(row state.Row) (known bool, err error) {
 	return true, nil
 }
 
-// UntilResumed is the retry time of a paused timer.
+// UntilResumed is the time at which a paused timer or queue is due.
 const UntilResumed = math.MaxInt64
-
-// IsPaused reports whether an operator has paused a timer.
-func IsPaused(row *statev1.StoredTask) bool { return row.GetRetry().GetRetryNanos() == UntilResumed }
 
 // retries returns the schedule of the dead letters that the actor handles itself, or of those to other actors.
 func (it *items) retries(inbox bool) *schedule {
@@ -324,8 +321,11 @@ func (it *items) retryOf(inbox bool) func(name string) int64 {
 	}
 }
 
-// wakeTime returns the time at which a timer is due or retried.
-func wakeTime(row *statev1.StoredTask) int64 {
+// WakeTime returns the time at which a timer is due or retried.
+func WakeTime(row *statev1.StoredTask) int64 {
+	if row.GetIsPaused() {
+		return UntilResumed
+	}
 	return max(row.GetDueNanos(), row.GetRetry().GetRetryNanos())
 }
 

@@ -317,7 +317,7 @@ func TestSweepSeesUnstoredKeys(t *testing.T) {
 // TestSweepBesideTimers checks that the agenda lists a sweep, and still shows the other work.
 func TestSweepBesideTimers(t *testing.T) {
 	withKeys(t, 0, "x", func(t *testing.T, b *fixture, a *journal.Actor) {
-		paused := &statev1.StoredTask{Message: &statev1.Message{Method: "M"}, Retry: &statev1.RetryState{RetryNanos: journal.UntilResumed}}
+		paused := &statev1.StoredTask{Message: &statev1.Message{Method: "M"}, IsPaused: true}
 		b.commit(a, journal.Delta{State: []byte("x"), Changes: []journal.Change{journal.PutTimer("t", paused)}})
 		if _, err := a.Prepare(keyed("undone", "x")); err != nil || !a.End(nil) {
 			t.Fatal(err)

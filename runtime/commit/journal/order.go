@@ -128,7 +128,7 @@ func (it *items) reorder(c Change) {
 		return
 	}
 	isRetried := c.row.GetRetry().GetAttempts() > 0 || c.row.GetRetry().GetDiffers()
-	if !isRetried || IsPaused(c.row) {
+	if !isRetried || c.row.GetIsPaused() {
 		delete(it.failing, c.name)
 		return
 	}

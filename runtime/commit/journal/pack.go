@@ -250,7 +250,7 @@ func (a *Actor) applyRepacking(s *stage) {
 	}
 	if s.repacking == nil { // another node has stored the commit, and Restore has made its stage again
 		var c state.Commit
-		_ = s.addItemRows(&c) // it has succeeded before
+		_ = s.addItemRows(&c, a.ClusterVersion()) // it has succeeded before
 		a.repack(s, &c, true)
 	}
 

@@ -60,10 +60,10 @@ type unreadTimers struct {
 // setTimer puts a timer into memory, or removes it if row is nil.
 func (it *items) setTimer(name string, row *statev1.StoredTask) {
 	old := it.byName[name]
-	if IsPaused(old) {
+	if old.GetIsPaused() {
 		it.paused--
 	}
-	if IsPaused(row) {
+	if row.GetIsPaused() {
 		it.paused++
 	}
 	if it.unread != nil && old != nil && row == nil {
@@ -75,7 +75,7 @@ func (it *items) setTimer(name string, row *statev1.StoredTask) {
 	it.timerBytes += it.bytes - before
 	it.listed = nil
 	if row != nil {
-		it.due.set(tick{wakeTime(row), name}, it.wakeOf, len(it.byName))
+		it.due.set(tick{WakeTime(row), name}, it.wakeOf, len(it.byName))
 	}
 }
 
@@ -103,7 +103,7 @@ func (t *timers) pausedTimers() int { return t.paused + t.unreadOrNone().paused 
 // wakeOf returns the time at which a timer in memory is due or retried, or 0 if there is none with this name.
 func (t *timers) wakeOf(name string) int64 {
 	if row, ok := t.byName[name]; ok {
-		return wakeTime(row)
+		return WakeTime(row)
 	}
 	return 0
 }
@@ -260,7 +260,7 @@ func (a *Actor) learnTimer(name string, row *statev1.StoredTask) {
 	a.items.apply(PutTimer(name, row))
 	a.unread.count--
 	a.unread.bytes -= a.timerBytes - before
-	if IsPaused(row) {
+	if row.GetIsPaused() {
 		a.unread.paused--
 	}
 

@@ -57,7 +57,7 @@ type timerModel map[string]*statev1.StoredTask
 // earliest returns the due time of the next timer that is not paused, or 0.
 func (m timerModel) earliest() (at int64) {
 	for _, row := range m {
-		if !journal.IsPaused(row) && (at == 0 || row.GetDueNanos() < at) {
+		if !row.GetIsPaused() && (at == 0 || row.GetDueNanos() < at) {
 			at = row.GetDueNanos()
 		}
 	}
@@ -77,7 +77,7 @@ func TestUnreadTimers(t *testing.T) {
 		row := &statev1.StoredTask{DueNanos: 1 + random.Int64N(2000)}
 		switch random.IntN(40) {
 		case 0:
-			row.Retry = &statev1.RetryState{RetryNanos: journal.UntilResumed}
+			row.IsPaused = true
 		case 1:
 			row.Retry = &statev1.RetryState{Attempts: 1}
 		}
@@ -178,7 +178,7 @@ func TestAgendaOfUnreadTimers(t *testing.T) {
 	f.fill(f.open("a"), 500, func(n uint64) journal.Change {
 		row := &statev1.StoredTask{DueNanos: int64(n) * second}
 		if n == 200 {
-			row.Retry = &statev1.RetryState{RetryNanos: journal.UntilResumed}
+			row.IsPaused = true
 		}
 		return journal.PutTimer(name(n), row)
 	})

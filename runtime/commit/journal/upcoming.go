@@ -105,7 +105,7 @@ func (c *Copy) Work(idle int64) Work {
 	w := Work{Actor: c.actor, Due: math.MaxInt64, Latest: math.MaxInt64}
 	c.items.eachPlanned(func(at int64, row *statev1.StoredTask) {
 		w.Due = min(w.Due, at)
-		if at != 0 && at == row.GetRetry().GetRetryNanos() && !IsPaused(row) {
+		if at != 0 && at == row.GetRetry().GetRetryNanos() {
 			w.Retries++
 			at = nanos.Add(at, retryLateness(row, idle))
 		}
@@ -159,7 +159,7 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 		first([3]string{2: row.GetSender()}, row)
 	}
 	for _, row := range it.byName {
-		f(wakeTime(row), row)
+		f(WakeTime(row), row)
 	}
 	for _, row := range it.dead {
 		if at := row.GetRetry().GetRetryNanos(); at != 0 {

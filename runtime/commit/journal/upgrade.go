@@ -2,10 +2,13 @@ package journal
 
 import (
 	"bytes"
+	"cmp"
+	"strings"
 
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/store/format1"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/state"
@@ -20,6 +23,7 @@ import (
 //	v0.5.0, v0.6.0    guard bytes before a request                UpgradeTask
 //	up to v0.6.0      processes without a log                     script.Convert, because only their code can order their steps
 //	up to v0.6.0      a request's hash without its digest         matchesHash
+//	up to v0.7.0      a timer's pause as its retry time           UpgradeTimer, and back by InFormatOf
 
 // matchesHash reports whether req has a hash that was stored without a digest, under one of the names of its method. If the node that stored
 // it did not know a field of the request, it has sorted the fields.
@@ -48,7 +52,35 @@ func decodeTask(row state.Row) (*statev1.StoredTask, error) {
 	if err != nil {
 		return nil, err
 	}
-	return DecodeTask(value)
+	task, err := DecodeTask(value)
+	if err == nil && strings.HasPrefix(row.Name, timerRow) {
+		UpgradeTimer(task)
+	}
+	return task, err
+}
+
+// UpgradeTimer converts the pause of a timer to the present format. It changes none that has this format.
+func UpgradeTimer(timer *statev1.StoredTask) {
+	if timer.GetRetry().GetRetryNanos() != UntilResumed {
+		return
+	}
+	timer.IsPaused = true
+	timer.Retry.RetryNanos = 0
+	if proto.Size(timer.Retry) == 0 {
+		timer.Retry = nil
+	}
+}
+
+// InFormatOf returns a task as the nodes of a cluster with this version read it. That is the task itself, or a copy.
+func InFormatOf(version protocol.Version, task *statev1.StoredTask) *statev1.StoredTask {
+	if version >= protocol.V8 || !task.GetIsPaused() {
+		return task
+	}
+	old := proto.CloneOf(task)
+	old.IsPaused = false
+	old.Retry = cmp.Or(old.Retry, new(statev1.RetryState))
+	old.Retry.RetryNanos = UntilResumed
+	return old
 }
 
 // DecodeTask decodes a task that has no row beside the record, such as an element of a backlog.

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 )
@@ -45,7 +46,7 @@ func TestGuardBytesAreRemoved(t *testing.T) {
 			}
 			again := proto.CloneOf(element)
 			journal.UpgradeTask(again)
-			encoded, _ = imported.Encode()
+			encoded, _ = imported.Encode(protocol.Own)
 			written := new(statev1.StoredTask)
 			if err := proto.Unmarshal(encoded, written); err != nil {
 				t.Fatal(err)
@@ -58,5 +59,38 @@ func TestGuardBytesAreRemoved(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// TestPauseFollowsClusterVersion stores a paused timer. Nodes of v0.7.0 know only its retry time, and would keep the field after a Resume.
+func TestPauseFollowsClusterVersion(t *testing.T) {
+	paused := &statev1.StoredTask{Message: &statev1.Message{Method: "M"}, DueNanos: 5, IsPaused: true}
+	for version, want := range map[protocol.Version]*statev1.StoredTask{
+		protocol.V7: {Message: paused.GetMessage(), DueNanos: 5, Retry: &statev1.RetryState{RetryNanos: journal.UntilResumed}},
+		protocol.V8: paused,
+	} {
+		b := newFixture(t)
+		owner := &journal.Shard{Journal: b.Journal, ID: shard, Fence: mine, ClusterVersion: func() protocol.Version { return version }}
+		a, err := owner.Load(t.Context(), "a")
+		b.must(err)
+		b.commit(a, journal.Delta{Changes: []journal.Change{journal.PutTimer("t", paused)}})
+
+		row := b.unowned().Stored.Rows[0]
+		stored := new(statev1.StoredTask)
+		b.must(proto.Unmarshal(row.Value, stored))
+		if !proto.Equal(stored, want) {
+			t.Errorf("%v stores {%v}, want {%v}", version, stored, want)
+		}
+		if got := b.load("a", mine).TimerNamed("t"); !proto.Equal(got, paused) {
+			t.Errorf("after %v, the next owner has {%v}", version, got)
+		}
+
+		imported, err := journal.ReadImported(row.Name, row.Value)
+		b.must(err)
+		encoded, err := imported.Encode(protocol.V8)
+		b.must(errors.Join(err, proto.Unmarshal(encoded, stored)))
+		if !proto.Equal(stored, paused) {
+			t.Errorf("after %v, an import has {%v}", version, stored)
+		}
 	}
 }

@@ -104,7 +104,7 @@ func (m Import) stageWhole(s *collection.Staging, step *statev1.ImportStep) *rpc
 		var value []byte
 		if err == nil {
 			r.MoveValues(values)
-			value, err = r.Encode()
+			value, err = r.Encode(m.Journal().ClusterVersion())
 		}
 		if err != nil {
 			return invalid("the row %.2q is refused: %v", row.GetKey(), err)

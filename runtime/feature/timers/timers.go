@@ -43,8 +43,9 @@ func read(a feature.Actor, c feature.Call) (proto.Message, *rpc.Failure) {
 	}
 
 	m := row.GetMessage()
-	answer, err := proto.Marshal(&statev1.StoredTask{Message: &statev1.Message{Method: m.GetMethod(), Calendar: m.GetCalendar()},
-		DueNanos: row.GetDueNanos(), EveryNanos: row.GetEveryNanos(), Retry: row.GetRetry()})
+	shown := &statev1.StoredTask{Message: &statev1.Message{Method: m.GetMethod(), Calendar: m.GetCalendar()},
+		DueNanos: row.GetDueNanos(), EveryNanos: row.GetEveryNanos(), Retry: row.GetRetry(), IsPaused: row.GetIsPaused()}
+	answer, err := proto.Marshal(journal.InFormatOf(a.Journal().ClusterVersion(), shown))
 	if err != nil {
 		return nil, rpc.Unreadable(err)
 	}

@@ -25,6 +25,8 @@ type Attempt struct {
 	Method string
 	// Sender is that of the message, and MadeBy the name of the timer that has made it, if any.
 	Sender, MadeBy string
+	// TimerWasPaused is that of the message.
+	TimerWasPaused bool
 	// Timer is the name of the timer, and Due is the time of the tick. The call stands for this number of Ticks, and Next
 	// is the time of the tick after them. See timer.Ticks.
 	Timer            string
@@ -43,7 +45,8 @@ type Attempt struct {
 // AttemptOf names the attempt of a message or dead letter with this number. A timer may have made it.
 func AttemptOf(number uint64, row *statev1.StoredTask) Attempt {
 	return Attempt{Inbox: number, Added: row.GetAddedNanos(), Method: row.GetMessage().GetMethod(), Sender: row.GetSender(),
-		MadeBy: row.GetMessage().GetTimer(), CallID: row.GetCallId(), Due: row.GetDueNanos(), Ticks: row.GetTicks()}
+		MadeBy: row.GetMessage().GetTimer(), TimerWasPaused: row.GetMessage().GetTimerWasPaused(),
+		CallID: row.GetCallId(), Due: row.GetDueNanos(), Ticks: row.GetTicks()}
 }
 
 // Row returns the row of an attempt with its number, and a function that replaces the row.
@@ -125,16 +128,15 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 }
 
 // afterFailedTick is AfterFailure for a timer. next is its row with the failure. A periodic timer whose code keeps hanging is paused,
-// until an operator resumes it. A timer that was paused since the attempt stays paused.
+// until an operator resumes it.
 func (r Rules) afterFailedTick(task Attempt, next *statev1.StoredTask, fail *attempt.Failure) []journal.Change {
 	m := next.GetMessage()
 	t := next.GetRetry()
 	fate := attempt.FateOf(t)
 	pauses := fail.EndsAbandoned(t) && task.Next != 0
-	isPaused := journal.IsPaused(r.Journal.TimerNamed(task.Timer))
 	putTimer := func(row *statev1.StoredTask) journal.Change {
-		if row != nil && (pauses || isPaused) {
-			timer.Pause(row)
+		if row != nil && pauses {
+			row.IsPaused = true
 		}
 		if pauses {
 			r.Outbox.LogPausedTimer(m, task.CallID)

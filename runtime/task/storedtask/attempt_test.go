@@ -8,7 +8,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/task/attempt"
-	"github.com/cajun-go/cajun/runtime/task/timer"
 )
 
 // TestLogOfDeadLetterHasNoKey checks a call with an idempotency key, whose ID begins with the kind and the key of its actor.
@@ -54,7 +53,7 @@ func TestLateFailureOfTick(t *testing.T) {
 			r.Outbox.DeadLetter = func(string, *statev1.Message, string) {}
 			row := &statev1.StoredTask{Message: &statev1.Message{Kind: r.Kind, Key: r.Key, Timer: "t"}, DueNanos: 5, EveryNanos: c.every, Sequence: 1}
 			task := Attempt{Timer: "t", Due: 5, Ticks: 1, Next: 2 * c.every, Sequence: 1}
-			timer.Pause(row)
+			row.IsPaused = true
 			if c.isReplaced {
 				row.Sequence = 2
 			}
@@ -64,7 +63,7 @@ func TestLateFailureOfTick(t *testing.T) {
 			writer.Stage(journal.Write{Cause: journal.ByUpkeep, Changes: changes})
 
 			row = r.Journal.TimerNamed("t")
-			if (row != nil) != c.remains || journal.IsPaused(row) != c.remains || int(row.GetRetry().GetAttempts()) != c.attempts {
+			if (row != nil) != c.remains || row.GetIsPaused() != c.remains || int(row.GetRetry().GetAttempts()) != c.attempts {
 				t.Errorf("the timer is {%v}", row)
 			}
 			if letters := r.Journal.Counts().Dead; letters != c.letters {

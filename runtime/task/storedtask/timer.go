@@ -41,9 +41,11 @@ func (r Rules) setTimer(m *statev1.Message, from Origin) (none journal.Change, _
 			return none, fail
 		}
 	}
+	_, isChangedInTurn := from.Pending.Timer(name)
+	keepsPause := old == nil && !isChangedInTurn && from.Attempt.MadeBy == name && from.Attempt.TimerWasPaused
 	if old == nil { // a timer that the turn has removed keeps its due times if it comes back, but not its pause
 		old = r.timerAfterTick(name, from.Attempt)
-		if journal.IsPaused(old) {
+		if old.GetIsPaused() {
 			old = nil
 		}
 	}
@@ -54,6 +56,9 @@ func (r Rules) setTimer(m *statev1.Message, from Origin) (none journal.Change, _
 	row, err := timer.New(m, old, r.now(), r.NextNumber())
 	if err != nil {
 		return none, r.UnreadableTimer(name, err)
+	}
+	if keepsPause {
+		row.IsPaused = true
 	}
 	return journal.PutTimer(name, row), nil
 }
@@ -76,7 +81,8 @@ func (r Rules) ChangeTimer(task link.Task, from Origin, hops uint32) ([]journal.
 	return []journal.Change{journal.PutTimer(task.Name, next)}, nil
 }
 
-// runTimer lets the actor accept the call of a timer as a message. So the due times stay the same, and a pause does not matter.
+// runTimer lets the actor accept the call of a timer as a message. So the due times stay the same, and a pause does not delay it. The
+// row of a one-shot timer goes, so the message takes over its pause.
 func (r Rules) runTimer(name string, row *statev1.StoredTask, from Origin, hops uint32) ([]journal.Change, *rpc.Failure) {
 	if hops > MaxHops {
 		return nil, rpc.FailedPrecondition("the timer %q is not triggered, because its call would be the latest of a chain of more than %d "+
@@ -84,6 +90,8 @@ func (r Rules) runTimer(name string, row *statev1.StoredTask, from Origin, hops 
 	}
 	m := proto.CloneOf(row.GetMessage())
 	m.Hops = hops
+	isOneShot := row.GetEveryNanos() == 0
+	m.TimerWasPaused = isOneShot && row.GetIsPaused()
 	number, call, fail := r.newInboxRow(m, from)
 	if fail != nil {
 		return nil, fail
@@ -92,7 +100,7 @@ func (r Rules) runTimer(name string, row *statev1.StoredTask, from Origin, hops 
 	call.Ticks = 1
 
 	changes := []journal.Change{journal.PutInbox(number, call)}
-	if row.GetEveryNanos() == 0 {
+	if isOneShot {
 		changes = append(changes, journal.RemoveTimer(name))
 	}
 	return changes, nil

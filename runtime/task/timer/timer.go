@@ -11,7 +11,6 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/task/calendar"
 )
 
@@ -54,9 +53,7 @@ func New(m *statev1.Message, old *statev1.StoredTask, now int64, sequence uint64
 			row.Sequence, row.Retry = old.GetSequence(), old.GetRetry()
 		}
 	}
-	if journal.IsPaused(old) {
-		Pause(row)
-	}
+	row.IsPaused = old.GetIsPaused()
 	return row, nil
 }
 
@@ -110,35 +107,24 @@ func After(row *statev1.StoredTask, next int64, sequence uint64) *statev1.Stored
 	return row
 }
 
-// Pause modifies the row of a timer, so that it makes no calls. A call that has failed keeps its number of attempts.
-func Pause(row *statev1.StoredTask) {
-	retry := new(statev1.RetryState)
-	if row.GetRetry() != nil {
-		retry = proto.CloneOf(row.GetRetry())
-	}
-	retry.RetryNanos = journal.UntilResumed
-	row.Retry = retry
-}
-
 // Change returns the row after the timer was paused or resumed, or has skipped its next call. It returns nil if
 // the timer makes no further call.
 func Change(row *statev1.StoredTask, change link.TaskKind, now int64, sequence uint64) (*statev1.StoredTask, error) {
-	paused := journal.IsPaused(row)
 	row = proto.CloneOf(row)
 	switch {
 	case change == link.TaskPauseTimer:
-		Pause(row)
-	case change == link.TaskResumeTimer && paused:
-		row.Retry.RetryNanos = 0
+		row.IsPaused = true
+	case change == link.TaskResumeTimer && row.GetIsPaused():
+		row.IsPaused = false
+		if row.GetRetry() != nil { // a call that has failed keeps its number of attempts, and runs at once
+			row.Retry.RetryNanos = 0
+		}
 	case change == link.TaskSkipTimer:
 		_, next, err := Ticks(row, max(now, row.GetDueNanos()))
 		if err != nil {
 			return nil, err
 		}
 		row = After(row, next, sequence)
-		if row != nil && paused {
-			Pause(row)
-		}
 	}
 	return row, nil
 }

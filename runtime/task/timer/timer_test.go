@@ -8,7 +8,6 @@ import (
 	"github.com/cajun-go/cajun/internal/nanos"
 	"github.com/cajun-go/cajun/internal/test/support/seed"
 	"github.com/cajun-go/cajun/link"
-	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/task/calendar"
 	"github.com/cajun-go/cajun/runtime/task/timer"
 )
@@ -105,11 +104,11 @@ func TestSetAgain(t *testing.T) {
 				t.Errorf("another request has the timer %v", other)
 			}
 			paused, err := timer.Change(old, link.TaskPauseTimer, day, 3)
-			if err != nil || !journal.IsPaused(set(t, c.second, paused, 9*day, 4)) {
+			if err != nil || !set(t, c.second, paused, 9*day, 4).GetIsPaused() {
 				t.Errorf("the pause does not stay: %v", err)
 			}
 			resumed, err := timer.Change(paused, link.TaskResumeTimer, day, 3)
-			if err != nil || journal.IsPaused(resumed) || resumed.GetRetry().GetAttempts() != 3 {
+			if err != nil || resumed.GetIsPaused() || resumed.GetRetry().GetAttempts() != 3 {
 				t.Errorf("the resumed timer is %v, %v", resumed, err)
 			}
 		})

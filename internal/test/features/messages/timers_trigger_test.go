@@ -1,0 +1,45 @@
+package messages
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	"github.com/cajun-go/cajun"
+	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/programs/queues"
+)
+
+// TestTriggerKeepsPause triggers a paused one-shot timer whose call sets it again, as a poll with a varying delay does.
+func TestTriggerKeepsPause(t *testing.T) {
+	plain := func(p queuesv1cajun.WorkerPid) jobMethod { return p.Plain }
+	for name, method := range map[string]func(queuesv1cajun.WorkerPid) jobMethod{"message": plain, "queue": loose, "workflow": parallel} {
+		t.Run(name, func(t *testing.T) {
+			withWorkers(t, func(w workers) {
+				set := func(ctx context.Context, to queuesv1cajun.WorkerPid) error {
+					return cajun.Schedule(ctx, method(to), job(1), cajun.Timer{Name: "poll", After: time.Minute})
+				}
+				w.Change(func(c *queues.Code) {
+					if name != "workflow" {
+						c.Job = func(ctx context.Context, _ queues.Run) error { return set(ctx, w.worker) }
+					}
+					c.Process = func(p *cajun.Process[*queues.Worker], _ *queuesv1.Job) error {
+						return p.Turn("again", func(ctx context.Context, a *queues.Worker) error { return set(ctx, a.Pid) })
+					}
+				})
+				w.Must(set(w.Context(), w.worker))
+
+				timer := cajun.TimerOf(w.worker, "poll")
+				w.Must(timer.Pause(w.Context()))
+				w.Must(timer.Trigger(w.Context()))
+				w.Advance(10 * time.Minute)
+				w.wantDone(1)
+
+				w.Must(timer.Resume(w.Context()))
+				w.Advance(90 * time.Second)
+				w.wantDone(1, 1, 1)
+			})
+		})
+	}
+}
