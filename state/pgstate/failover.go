@@ -19,19 +19,20 @@ const (
 	layoutEvery = 4
 )
 
-// readServer identifies one start of one server. Every role may ask, and a pooler passes the question on. The timeline is not enough,
-// because a server that starts on an old copy of the disk keeps it.
-const readServer = `select extract(epoch from pg_catalog.pg_postmaster_start_time())::text`
-
 // failovers implements state.LossWatcher. A server cannot tell what its predecessor had acknowledged, so each new one may have lost commits.
 type failovers struct {
 	store *Store
 	// first is the server at Open.
-	first string
+	first int64
+}
+
+// askServer identifies the present server. A pgclient.Primary cannot do that, because it is 0 without synchronous standbys.
+func (s *Store) askServer(ctx context.Context) (int64, error) {
+	return pgclient.Query(ctx, s.connections, pgclient.One[int64], "select "+pgclient.ReadStartTime)
 }
 
 func newFailovers(ctx context.Context, s *Store) (*failovers, error) {
-	first, err := pgclient.Query(ctx, s.connections, pgclient.One[string], readServer)
+	first, err := s.askServer(ctx)
 	if err != nil {
 		return nil, fmt.Errorf("cannot read when PostgreSQL has started: %w", err)
 	}
@@ -49,7 +50,7 @@ func (f *failovers) Watch(ctx context.Context, lost func(partition int)) {
 	answers := 0
 	for pause := serverInterval; sleep.For(ctx, pause); {
 		limited, cancel := context.WithTimeout(ctx, serverTimeout)
-		server, err := pgclient.Query(limited, f.store.connections, pgclient.One[string], readServer)
+		server, err := f.store.askServer(limited)
 		pause = serverRetry
 		if err == nil { // an error needs no report, because loads and commits fail for the same reason
 			if server != known {

@@ -27,13 +27,15 @@ var ErrOtherPrimary = errors.New("another server has become the primary, or the 
 type Primary int64
 
 const (
+	// ReadStartTime is an expression in SQL that identifies one start of one server. Every role may ask, and a pooler passes the question
+	// on. The timeline is not enough, because a server that starts on an old copy of the disk keeps it.
+	ReadStartTime = `(date_part('epoch', pg_catalog.pg_postmaster_start_time()) * 1e6)::bigint`
 	// ReadPrimary is the Primary as an expression in SQL. It belongs into the statement whose result needs AwaitStandbys.
-	ReadPrimary = `case current_setting('synchronous_standby_names') when '' then 0 else ` + startTime + ` end`
-	startTime   = `(date_part('epoch', pg_postmaster_start_time()) * 1e6)::bigint`
+	ReadPrimary = `case current_setting('synchronous_standby_names') when '' then 0 else ` + ReadStartTime + ` end`
 )
 
 // lockVersion writes WAL without changing data, because the server logs the locks of rows. This lock conflicts with no other request.
-const lockVersion = `select from {meta} where name = 'version' and ` + startTime + ` = $1::bigint for key share`
+const lockVersion = `select from {meta} where name = 'version' and ` + ReadStartTime + ` = $1::bigint for key share`
 
 // AwaitStandbys returns when the synchronous standbys have each transaction that was visible on a primary before the call. It fails if it
 // reaches another server, which may lack some of them.
