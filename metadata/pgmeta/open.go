@@ -54,8 +54,8 @@ func WithSchema(name string) Option {
 // a URL or a list of settings for pgxpool.ParseConfig, with TLS, credentials and pool sizes. If it contains several
 // hosts, Open uses the host that accepts writes.
 //
-// Open fails if ctx ends, if no server answers within 10 seconds, or if a newer version of this package has migrated
-// the tables.
+// Open fails if ctx ends, if no server answers within 10 seconds, if it cannot run a missing migration, or if a newer
+// version of this package has migrated the tables.
 func Open(ctx context.Context, connString string, opts ...Option) (*Store, error) {
 	cfg, err := pgclient.Parse(connString, DefaultMaxConns)
 	if err != nil {

@@ -39,8 +39,8 @@ func released(t *testing.T, schema string) func() {
 	return open
 }
 
-// TestPrimaryKeys adds the missing primary key to the tables of a release whose nodes still run and start. A dump must
-// not stop the cluster meanwhile.
+// TestPrimaryKeys adds the missing primary key to the tables of a release, whose programs do not notice an addition. During a dump, the
+// start fails, because all requests would wait behind the migration.
 func TestPrimaryKeys(t *testing.T) {
 	t.Parallel()
 	schema := pgtest.Schema(t)
@@ -56,14 +56,16 @@ func TestPrimaryKeys(t *testing.T) {
 	dump := pgtest.Connect(t, pgtest.Server(t))
 	dump.Do("begin")
 	dump.Do(pgclient.InSchema(schema, "lock table {schema}.metadata_changes in access share mode"))
-	began := time.Now()
-	s := open(t, schema)
-	if n := a.Number(without, schema); n != 1 || time.Since(began) > 20*time.Second {
-		t.Errorf("during a dump, %d tables have no primary key, and a start took %v", n, time.Since(began))
+	early, err := OpenConfig(pgtest.Deadline(t), pgtest.Config(t, schema), WithSchema(schema))
+	if err == nil {
+		early.Close()
+	}
+	if err == nil || !strings.Contains(err.Error(), "start this program again when it has ended") {
+		t.Errorf("during a dump, Open returns %v", err)
 	}
 	dump.Do("rollback")
 
-	open(t, schema)
+	s := open(t, schema)
 	if n := a.Number(without, schema); n != 0 {
 		t.Errorf("%d tables have no primary key", n)
 	}

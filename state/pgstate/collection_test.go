@@ -12,7 +12,6 @@ import (
 
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/state"
-	"github.com/cajun-go/cajun/state/statetest"
 )
 
 const testCollection = 1 << 32
@@ -84,54 +83,6 @@ func TestGaps(t *testing.T) {
 			t.Errorf("after commit %d, the gaps are %s, want %s: %v", version, got, step.want, err)
 		}
 	}
-}
-
-// TestWithoutCollections opens a schema of v0.3.0 with a role that may not add to it, and then one on whose new tables it has no rights.
-func TestWithoutCollections(t *testing.T) {
-	role, plain := plainRole(t)
-	schema := newSchema(t)
-	a := admin(t)
-	old := open(t, newSchema(t))
-	released := tables(schema)
-	released.Additions = released.Additions[:2]
-	if err := released.Prepare(deadline(t), old.connections); err != nil {
-		t.Fatal(err)
-	}
-	a.grantUse(schema, role)
-	wantRefusal := func(s *Store, reason string) {
-		t.Helper()
-		if err := state.Check(deadline(t), statetest.Wrap(s, statetest.Hooks{})); err == nil || !strings.Contains(err.Error(), reason) {
-			t.Errorf("got %v, want the reason %q", err, reason)
-		}
-		if err := s.Commit(deadline(t), []state.Commit{putting(1, "a")}); !errors.Is(err, state.ErrInvalid) {
-			t.Errorf("got %v, want ErrInvalid", err)
-		}
-		cut := state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"k"}, Limit: 1})
-		if snap, err := s.Load(cut, aCommit(older, 0, "").Actor, older); err != nil || len(snap.Rows) != 4 {
-			t.Errorf("the load returns %v, %v", snap, err)
-		}
-		q := rowQuery(state.RecordRows, 2, state.KeySpan("k1"), state.Span{From: "k3", To: "z"})
-		for _, want := range []string{`[{"k1" "1"} {"k3" "3"}]`, `[{"row" ""} {"k3" ""}]`} {
-			if page, err := s.Rows(deadline(t), q); err != nil || fmt.Sprintf("%q", page.Rows) != want || !page.More {
-				t.Errorf("got %q, %v, want %s", page.Rows, err, want)
-			}
-			q.Descending = true
-			q.KeysOnly = true
-		}
-	}
-	s := open(t, schema, plain)
-	c := aCommit(older, 0, "r")
-	c.Put = append(c.Put, state.Row{Name: "k1", Value: []byte("1")}, state.Row{Name: "k2"}, state.Row{Name: "k3", Value: []byte("3")})
-	mustSeal(t, s, older)
-	mustCommit(t, s, c)
-	wantRefusal(s, "start one node with the role that owns the schema")
-
-	open(t, schema)
-	if err := state.Check(deadline(t), open(t, schema, plain)); err != nil {
-		t.Errorf("the addition has not passed the rights on: %v", err)
-	}
-	a.exec(inSchema(schema, "revoke delete on {schema}.collection_rows from "+role+"; revoke execute on function {schema}.load_v5 from public, "+role))
-	wantRefusal(open(t, schema, plain), "lacks rights on collection_rows, load_v5")
 }
 
 // TestAdditionWaitsForOtherMigrations holds the lock of all migrations. A node that gave up would not start.

@@ -3,10 +3,8 @@
 package pgstate
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
-	"strings"
 	"testing"
 
 	"github.com/cajun-go/cajun/state"
@@ -16,18 +14,22 @@ import (
 func inEachWay(t *testing.T, test func(*testing.T, *Store)) {
 	t.Run("inline", func(t *testing.T) { test(t, open(t, newSchema(t))) })
 	t.Run("function", func(t *testing.T) { test(t, withoutInline(open(t, newSchema(t)))) })
-	t.Run("lock of the session", func(t *testing.T) {
-		s := withoutInline(open(t, newSchema(t)))
-		s.hasCommitOne = false
-		test(t, s)
-	})
+	t.Run("lock of the session", func(t *testing.T) { test(t, withoutCommitOne(open(t, newSchema(t)))) })
 	t.Run("general call", func(t *testing.T) { test(t, withoutShortWays(open(t, newSchema(t)))) })
 }
 
-func withoutShortWays(s *Store) *Store {
-	s.hasCommitOne = false
-	s.hasSessionLock = false
+func withoutShortWays(s *Store) *Store { return withoutSessionLock(withoutCommitOne(s)) }
+
+// withoutCommitOne lets a lone commit take the way of a group.
+func withoutCommitOne(s *Store) *Store {
+	s.sql.commitOne = ""
 	return withoutInline(s)
+}
+
+// withoutSessionLock calls commit_v4 in place of commit_v10.
+func withoutSessionLock(s *Store) *Store {
+	s.sql.commitOfSession = s.sql.commit
+	return s
 }
 
 func withoutInline(s *Store) *Store {
@@ -120,48 +122,4 @@ func allRows(t *testing.T, s *Store) (text string) {
 		t.Fatal(err)
 	}
 	return text
-}
-
-// TestShortWayIsOptional checks that a role gets the right for commit_one_v6 from the addition, and that it can commit without that
-// right and without the function.
-func TestShortWayIsOptional(t *testing.T) {
-	role, plain := plainRole(t)
-	own := database(t, "")
-	owner := open(t, "other", own)
-	do := func(sql string) error {
-		_, err := owner.connections.Pool.Exec(deadline(t), strings.ReplaceAll(sql, "{role}", role))
-		return err
-	}
-	before := tables("cajun")
-	before.Additions = before.Additions[:5]
-	if err := errors.Join(do("alter default privileges revoke execute on functions from public"), before.Prepare(deadline(t), owner.connections),
-		do(`grant usage on schema cajun to {role}; grant select, insert, update, delete on all tables in schema cajun to {role};
-			grant execute on all functions in schema cajun to {role}`)); err != nil {
-		t.Fatal(err)
-	}
-	commit := func(version uint64, wantsShortWay bool) {
-		t.Helper()
-		s := withoutInline(open(t, "cajun", own, plain))
-		mustSeal(t, s, older)
-		mustCommit(t, s, aCommit(older, version, "r"))
-		replacing := state.Seal{Shard: actorOf(0, "").Shard, Fence: state.Fence{Epoch: version + 1, Session: "s"}}
-		if err := s.Seal(deadline(t), []state.Seal{replacing})[0]; err != nil {
-			t.Error(err)
-		}
-		first, second := aCommit(older, 0, "r"), aCommit(older, 0, "r")
-		first.Actor.Key, second.Actor.Key = fmt.Sprint("first ", version), fmt.Sprint("second ", version)
-		mustCommit(t, s, first, second)
-		first.Version, second.Version = 1, 1
-		mustCommit(t, s, first, second)
-		if s.hasCommitOne != wantsShortWay || s.hasSessionLock != wantsShortWay {
-			t.Errorf("hasCommitOne is %v, and hasSessionLock is %v", s.hasCommitOne, s.hasSessionLock)
-		}
-	}
-	commit(0, false)
-	open(t, "cajun", own)
-	commit(1, true)
-	if err := do("revoke execute on function cajun.commit_one_v6, cajun.commit_v10 from {role}"); err != nil {
-		t.Fatal(err)
-	}
-	commit(2, false)
 }

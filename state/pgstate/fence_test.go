@@ -325,7 +325,9 @@ func TestLockOrder(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := open(t, newSchema(t))
-			s.hasSessionLock = name == "actors of a session"
+			if name != "actors of a session" {
+				s = withoutSessionLock(s)
+			}
 			taking := admin(t)
 			trying := admin(t)
 			watch := admin(t)

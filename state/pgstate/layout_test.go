@@ -68,39 +68,6 @@ func TestDeletionsInPartitions(t *testing.T) {
 	open(t, s.schema)
 }
 
-// TestPartitionsWithOldFunctions uses a schema of v0.4.0 with a role that may not add to it.
-func TestPartitionsWithOldFunctions(t *testing.T) {
-	role, plain := plainRole(t)
-	schema := newSchema(t)
-	a := admin(t)
-	released := tables(schema)
-	released.Additions = released.Additions[:6]
-	if err := released.Prepare(deadline(t), open(t, newSchema(t)).connections); err != nil {
-		t.Fatal(err)
-	}
-	a.grantUse(schema, role)
-	s := open(t, schema, plain)
-	c := changing(1, state.CollectionChange{Delete: []string{"a"}})
-	c.Actor = commitCrowd(t, s)[0]
-	a.partition(schema, "collection_rows owner")
-	a.grantUse(schema, role)
-	withStatement := c
-	cfg := config(t, schema)
-	withStatement.Statements = []state.Statement{{SQL: "select 1"}}
-	plain(cfg)
-	_, opening := OpenConfig(deadline(t), cfg, WithSchema(schema))
-	for _, err := range []error{opening, s.Commit(deadline(t), []state.Commit{c}), s.Commit(deadline(t), []state.Commit{withStatement})} {
-		if err == nil || !strings.Contains(err.Error(), "collection_rows has partitions") {
-			t.Errorf("got %v, want a refusal", err)
-		}
-	}
-	open(t, schema) // the owner mends the functions, also for stores that are open
-	mustCommit(t, s, withStatement)
-	if n := a.number(inSchema(schema, "select count(*) from {schema}.collection_rows")); n != crowd-1 {
-		t.Errorf("there are %d rows, want %d", n, crowd-1)
-	}
-}
-
 // TestInheritance moves a row to a child table while the store is open. The row then has the position of another one.
 func TestInheritance(t *testing.T) {
 	t.Parallel()

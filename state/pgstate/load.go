@@ -102,7 +102,7 @@ type actorRead struct{ whole, cut, inline string }
 // withCut returns the request for all rows, or for the state.FirstRows of ctx.
 func (s *Store) withCut(ctx context.Context, read actorRead, args ...any) request {
 	c := loads.CutOf(ctx)
-	if c.Limit == 0 || s.noCollections != nil {
+	if c.Limit == 0 || s.lacksCollections {
 		return request{sql: read.whole, args: args}
 	}
 	args = append(args, c.Bounds, int64(c.Limit))

@@ -34,9 +34,9 @@ func (s *Store) OpenMoment(ctx context.Context) (state.Moment, error) {
 		return nil, err
 	}
 	m := &moment{turn: make(chan struct{}, 1), ctx: ctx, leave: leave}
-	m.store = &Store{schema: s.schema, sql: s.sql, connections: s.connections, noCollections: s.noCollections, pinned: m}
+	m.store = &Store{schema: s.schema, sql: s.sql, connections: s.connections, lacksCollections: s.lacksCollections, pinned: m}
 	further := ", {schema}.collections, {schema}.collection_rows"
-	if s.noCollections != nil {
+	if s.lacksCollections {
 		further = ""
 	}
 	for range connections + 1 { // each idle connection may be dead

@@ -12,6 +12,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/internal/test/support/pgserver/pgtest"
 	"github.com/cajun-go/cajun/state"
 )
@@ -41,8 +42,19 @@ func version1(t *testing.T) string {
 	return schema
 }
 
-// TestMigrateFrom1 checks that the newest version reads the data of version 1. Nodes of version 1 must still work while
-// the first new nodes start.
+// withAdditions creates a schema with all steps and the first n additions.
+func withAdditions(t *testing.T, n int) string {
+	t.Helper()
+	schema := newSchema(t)
+	released := tables(schema)
+	released.Additions = released.Additions[:n]
+	if err := released.Prepare(deadline(t), open(t, newSchema(t)).connections); err != nil {
+		t.Fatal(err)
+	}
+	return schema
+}
+
+// TestMigrateFrom1 checks that the newest version reads the data of version 1.
 func TestMigrateFrom1(t *testing.T) {
 	schema := version1(t)
 	a := admin(t)
@@ -65,16 +77,13 @@ func TestMigrateFrom1(t *testing.T) {
 	mustCommit(t, s, third)
 	wantAgendas(t, s, state.Entry{Key: "a", Agenda: *third.Agenda})
 
-	a.commit1(schema, aCommit(older, 3, "fourth"))
-	wantRecord(t, s, older, 4, "fourth")
-	wantAgendas(t, s, state.Entry{Key: "a", Agenda: *third.Agenda})
 	mustSeal(t, s, newer)
-	last := aCommit(newer, 4, "last")
+	last := aCommit(newer, 3, "last")
 	last.Agenda = new(state.Agenda)
 	mustCommit(t, s, last)
 	wantAgendas(t, s)
 	// Another Open finds a schema that is up to date.
-	wantRecord(t, open(t, schema), newer, 5, "last")
+	wantRecord(t, open(t, schema), newer, 4, "last")
 }
 
 // TestMigrateTogether starts many nodes at once, some on an empty schema and some on a schema of version 1.
@@ -195,17 +204,127 @@ func TestMigrateKeepsRights(t *testing.T) {
 	}
 }
 
+// wantNoOpen checks that a store does not open, and that the error contains a text.
+func wantNoOpen(t *testing.T, schema string, adjust func(*pgxpool.Config), want string) {
+	t.Helper()
+	cfg := config(t, schema)
+	adjust(cfg)
+	s, err := OpenConfig(deadline(t), cfg, WithSchema(schema))
+	if err == nil {
+		s.Close()
+	}
+	if err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("Open returns %v, want an error with %q", err, want)
+	}
+}
+
+// describeSchema returns the rows of the table meta, and the numbers of relations and functions.
+func (r *raw) describeSchema(schema string) (text string) {
+	r.Helper()
+	const describe = `select concat_ws(', ', (select string_agg(name || ' ' || encode(value, 'escape'), ', ' order by name) from {schema}.meta),
+		(select count(*) from pg_class where relnamespace = '{schema}'::regnamespace),
+		(select count(*) from pg_proc where pronamespace = '{schema}'::regnamespace))`
+	if err := r.QueryRow(r.ctx, inSchema(schema, describe)).Scan(&text); err != nil {
+		r.Fatal(err)
+	}
+	return text
+}
+
+// TestMissingMigrationNeedsOwner opens old schemas with a role that does not own them.
+func TestMissingMigrationNeedsOwner(t *testing.T) {
+	role, plain := plainRole(t)
+	for name, create := range map[string]func(*testing.T) string{
+		"steps are missing":            version1,
+		"all additions are missing":    func(t *testing.T) string { return withAdditions(t, 0) },
+		"the last addition is missing": func(t *testing.T) string { return withAdditions(t, len(tables("").Additions)-1) },
+		"the role may run only some": func(t *testing.T) string {
+			schema := version1(t)
+			admin(t).exec(inSchema(schema, "grant create on schema {schema} to "+role))
+			return schema
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			schema := create(t)
+			a := admin(t)
+			a.grantUse(schema, role)
+			before := a.describeSchema(schema)
+
+			wantNoOpen(t, schema, plain, "start this program once as the owner")
+			if after := a.describeSchema(schema); after != before {
+				t.Errorf("the schema had %s, and has %s", before, after)
+			}
+
+			open(t, schema)
+			s := open(t, schema, plain)
+			mustSeal(t, s, older)
+			useCollections(t, s)
+		})
+	}
+}
+
+// TestMissingRights revokes rights that only some commits and loads need, so a node would fail long after its start.
+func TestMissingRights(t *testing.T) {
+	role, plain := plainRole(t)
+	schema := open(t, newSchema(t)).schema
+	a := admin(t)
+	a.grantUse(schema, role)
+	a.exec(inSchema(schema, "revoke delete on {schema}.collection_rows from "+role))
+	a.exec(inSchema(schema, "revoke execute on function {schema}.load_v5, {schema}.commit_one_v6, {schema}.commit_v10 from public, "+role))
+	wantNoOpen(t, schema, plain, "lacks rights on collection_rows, commit_one_v6, commit_v10, load_v5")
+
+	a.grantUse(schema, role)
+	open(t, schema, plain)
+}
+
+// TestReaderOfOldSchema reads a schema of v0.3.0, which has no tables for collections, with a role that may only read.
+func TestReaderOfOldSchema(t *testing.T) {
+	role, plain := plainRole(t)
+	schema := withAdditions(t, 2)
+	a := admin(t)
+	a.exec(inSchema(schema, "grant usage on schema {schema} to "+role+"; grant select on all tables in schema {schema} to "+role))
+	a.exec(inSchema(schema, "insert into {schema}.fences values ($1, $2, $3::text::numeric, $4)"),
+		[]byte(testShard.Kind), int64(testShard.Number), encodeEpoch(older.Epoch), []byte(older.Session))
+	c := aCommit(older, 0, "r")
+	c.Put = append(c.Put, state.Row{Name: "k1", Value: []byte("1")}, state.Row{Name: "k2"}, state.Row{Name: "k3", Value: []byte("3")})
+	a.commit1(schema, c)
+
+	cfg := config(t, schema)
+	plain(cfg)
+	s, err := OpenConfig(pgclient.AsReader(deadline(t)), cfg, WithSchema(schema))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer s.Close()
+	m, err := s.OpenMoment(deadline(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer m.Close()
+
+	cut := state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"k"}, Limit: 1})
+	if snap, err := m.Load(cut, c.Actor, older); err != nil || len(snap.Rows) != 4 {
+		t.Errorf("the load returns %v, %v", snap, err)
+	}
+	q := rowQuery(state.RecordRows, 2, state.KeySpan("k1"), state.Span{From: "k3", To: "z"})
+	for _, want := range []string{`[{"k1" "1"} {"k3" "3"}]`, `[{"row" ""} {"k3" ""}]`} {
+		if page, err := m.Rows(deadline(t), q); err != nil || fmt.Sprintf("%q", page.Rows) != want || !page.More {
+			t.Errorf("got %q, %v, want %s", page.Rows, err, want)
+		}
+		q.Descending = true
+		q.KeysOnly = true
+	}
+	if _, err := s.Rows(deadline(t), rowQuery(testCollection, 2, state.AllKeys())); !errors.Is(err, state.ErrInvalid) {
+		t.Errorf("a query of a collection returns %v, want ErrInvalid", err)
+	}
+}
+
 // TestPlainRole checks that the store works with a role that may use the schema but create nothing. If the schema is
 // missing, the error names the missing right.
 func TestPlainRole(t *testing.T) {
 	role, plain := plainRole(t)
 	schema := newSchema(t)
 	a := admin(t)
-	cfg := config(t, schema)
-	plain(cfg)
-	if _, err := OpenConfig(deadline(t), cfg, WithSchema(schema)); err == nil || !strings.Contains(err.Error(), "allowed to create") {
-		t.Errorf("without any rights: %v", err)
-	}
+	wantNoOpen(t, schema, plain, "allowed to create")
 	open(t, schema)
 	a.grantUse(schema, role)
 	s := open(t, schema, plain)

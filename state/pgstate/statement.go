@@ -140,9 +140,6 @@ func newStatementBatch(ctx context.Context, s *Store, c *pgx.Conn, commits []sta
 	}
 	b.size++
 	b.addOwn(beginStatements)
-	if s.needsGuard {
-		b.add(inSchema(s.schema, undoIfUnfit))
-	}
 	reset := strings.Split(resetPlainly, ";")
 	if s.connections.Pooled || s.hooks.useSession {
 		b.add(noteSettings)

@@ -1,15 +1,45 @@
 package pgstate
 
 import (
+	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/cajun-go/cajun/internal/store/pgclient"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/pgstate/internal/view"
 )
 
-// This file recognizes the SQL views that earlier releases have left, so that a node replaces them. format1.go converts rows.
+// This file lets readers open the schemas of earlier releases. It also recognizes the SQL views that these have left, so that a node
+// replaces them. format1.go converts rows.
+
+// findCollections sets lacksCollections. A reader migrates nothing, and a schema of v0.3.0 or before lacks addition 4.
+func (s *Store) findCollections(ctx context.Context) (err error) {
+	if !s.isReader {
+		return nil
+	}
+
+	const lacksTable = `select not exists (select from pg_catalog.pg_tables where schemaname = $1::text and tablename = 'collection_rows')`
+	s.lacksCollections, err = pgclient.Query(ctx, s.connections, pgclient.One[bool], lacksTable, s.schema)
+	if err != nil {
+		return fmt.Errorf("cannot look for the tables of collections in schema %q: %w", s.schema, err)
+	}
+	return nil
+}
+
+// readRecordRows is readRows for state.RecordRows in a schema without addition 4. It reads all rows of the actor, like a load there.
+const readRecordRows = lockActors + `,
+actor as (select * from {schema}.load_v4($1::bytea, $2::bigint, $3::bytea) where $4::bigint = 0)
+select name, value from (
+  select 0 as n, a.epoch::text::bytea as name, a.value, 0 as before from (select) one left join actor a on a.what = 0
+  union all
+  select row_number() over page, name, case when not $7::boolean then value end, sum(length(value)) over page - length(value)
+  from actor, unnest($9::bigint[], $10::bytea[], $11::bigint[], $12::bytea[]) as s (from_lead, from_name, to_lead, to_name)
+  where name >= from_name and name < to_name
+  window page as (order by case when $5::boolean then name end desc, name)
+) found where n <= $6::bigint and ($7::boolean or before < $8::bigint) order by n`
 
 // oldViewsID is the ID of the functions that all views of v0.3.0 share.
 const oldViewsID = "v1"

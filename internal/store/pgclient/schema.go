@@ -37,8 +37,8 @@ where n.nspname = $1::text and pg_get_userbyid(n.nspowner) not in (current_user,
   and not exists (select from pg_catalog.pg_class where relnamespace = n.oid and relowner <> n.nspowner)
   and not exists (select from pg_catalog.pg_proc where pronamespace = n.oid and proowner <> n.nspowner)`
 
-// lockLimit limits how long an addition waits for a lock, because all other transactions wait behind it.
-const lockLimit = "1s"
+// limitLocks limits how long an addition waits for a table, because the requests of running nodes wait behind it.
+const limitLocks = "set local lock_timeout = '1s'"
 
 // Tables are the tables and functions of a store in a schema. Several stores can share a schema.
 type Tables struct {
@@ -50,8 +50,8 @@ type Tables struct {
 	// Steps are the migrations from one version to the next. The first step starts with an empty schema, or with the
 	// tables of other stores.
 	Steps []string
-	// Additions are migrations that older versions do not notice, so their nodes still start afterwards. A new schema gets
-	// them after the steps. Its row "additions" contains the number of additions that were run.
+	// Additions follow the steps. Older versions do not notice them, so their nodes still start afterwards. The row "additions"
+	// contains the number of additions that were run.
 	Additions []string
 
 	// guard is that of the connections of Prepare.
@@ -107,7 +107,8 @@ func InSchema(schema, sql string) string {
 	return strings.ReplaceAll(sql, "{schema}", pgx.Identifier{schema}.Sanitize())
 }
 
-// Prepare checks the server's settings and brings the tables up to date. For a reader, it only checks that no step is missing.
+// Prepare checks the server's settings and runs the missing migrations. If it cannot run all of them, it changes nothing and returns an
+// error. For a reader, it only checks that no step is missing.
 func (t Tables) Prepare(ctx context.Context, cs *Connections) error {
 	t.guard = cs.Guard
 	mayMigrate := !IsReader(ctx)
@@ -122,17 +123,28 @@ func (t Tables) prepare(ctx context.Context, c *pgxpool.Conn, mayMigrate bool) e
 	if err := now.check(); err != nil && mayMigrate { // a reader commits nothing
 		return err
 	}
-	version, err := t.version(ctx, c)
-	if err == nil && version < len(t.Steps) && !mayMigrate {
-		err = fmt.Errorf("schema %q has version %d, and only version %d can be read without changing it: check the address, or start a "+
-			"node of this release with it first", t.Schema, version, len(t.Steps))
-	} else if err == nil && version < len(t.Steps) {
-		err = t.migrate(ctx, c)
+	if !mayMigrate {
+		return t.checkReadable(ctx, c)
 	}
-	if err != nil || !mayMigrate {
+
+	done, err := t.progress(ctx, c)
+	if err != nil || t.isComplete(done) {
 		return err
 	}
-	return t.add(ctx, c)
+	return t.migrate(ctx, c)
+}
+
+// checkReadable returns an error if a step is missing.
+func (t Tables) checkReadable(ctx context.Context, q querier) error {
+	version, err := t.version(ctx, q)
+	if err != nil {
+		return err
+	}
+	if version < len(t.Steps) {
+		return fmt.Errorf("schema %q has version %d, and only version %d can be read without changing it: check the address, or start a "+
+			"node of this release with it first", t.Schema, version, len(t.Steps))
+	}
+	return nil
 }
 
 // sql replaces the placeholders {schema} and {meta}.
@@ -182,44 +194,55 @@ func (t Tables) version(ctx context.Context, q querier) (int, error) {
 	return n, nil
 }
 
-// migrate runs the missing steps in one transaction. If several nodes start together, one of them migrates and the
+// progress counts the migrations that a schema has. After the start of a newer program, it can have unknown additions.
+type progress struct{ steps, additions int }
+
+func (t Tables) isComplete(done progress) bool {
+	return done.steps == len(t.Steps) && done.additions >= len(t.Additions)
+}
+
+// progress reads which migrations were run.
+func (t Tables) progress(ctx context.Context, q querier) (done progress, err error) {
+	done.steps, err = t.version(ctx, q)
+	if err != nil || done.steps == 0 {
+		return done, err
+	}
+
+	const readAdded = "select coalesce(max(convert_from(value, 'UTF8')::int), 0) from {meta} where name = 'additions'"
+	err = q.QueryRow(ctx, t.guard.Of(t.sql(readAdded))).Scan(&done.additions)
+	if err != nil {
+		return done, fmt.Errorf("cannot read the additions to schema %q: %w", t.Schema, err)
+	}
+	return done, nil
+}
+
+// migrate runs the missing migrations in one transaction. If several nodes start together, one of them migrates and the
 // others wait.
-func (t Tables) migrate(ctx context.Context, c *pgxpool.Conn) (err error) {
+func (t Tables) migrate(ctx context.Context, c *pgxpool.Conn) error {
 	// At a higher level, the transaction would not see what it has waited for.
 	tx, err := c.BeginTx(ctx, pgx.TxOptions{IsoLevel: pgx.ReadCommitted})
 	if err != nil {
-		return fmt.Errorf("cannot migrate schema %q: %w", t.Schema, err)
+		return t.explain(err)
 	}
 	defer func() {
 		// After a commit, Rollback does nothing. If ctx has ended, the connection is closed, which also undoes the
 		// transaction.
 		_ = tx.Rollback(ctx)
 	}()
-	_, err = tx.Exec(ctx, patient)
-	if err != nil {
-		return fmt.Errorf("cannot migrate schema %q: %w", t.Schema, err)
+
+	if _, err := tx.Exec(ctx, patient); err != nil {
+		return t.explain(err)
 	}
-	_, err = tx.Exec(ctx, "select pg_advisory_xact_lock($1)", int64(schemaLock))
-	if err != nil {
-		return fmt.Errorf("cannot lock the migration of schema %q: %w", t.Schema, err)
+	if _, err := tx.Exec(ctx, "select pg_advisory_xact_lock($1)", int64(schemaLock)); err != nil {
+		return t.explain(err)
 	}
-	version, err := t.version(ctx, tx)
-	if err != nil || version == len(t.Steps) {
+	done, err := t.progress(ctx, tx)
+	if err != nil || t.isComplete(done) {
 		return err
 	}
-	if _, err := tx.Exec(ctx, asSchemaOwner, t.Schema); err != nil {
-		return fmt.Errorf("cannot migrate schema %q with the role of its owner: %w", t.Schema, err)
-	}
-	for _, step := range t.Steps[version:] {
-		version++
-		err := t.runStep(ctx, tx, version, step)
-		if Code(err) == insufficientPrivilege {
-			return fmt.Errorf("cannot migrate schema %q to version %d; its role must be allowed to create tables and "+
-				"functions: %w", t.Schema, version, err)
-		}
-		if err != nil {
-			return fmt.Errorf("cannot migrate schema %q to version %d: %w", t.Schema, version, err)
-		}
+
+	if err := t.runMissing(ctx, tx, done); err != nil {
+		return t.explain(err)
 	}
 	if err := tx.Commit(ctx); err != nil {
 		return fmt.Errorf("the migration of schema %q may or may not be done: %w", t.Schema, err)
@@ -227,49 +250,39 @@ func (t Tables) migrate(ctx context.Context, c *pgxpool.Conn) (err error) {
 	return nil
 }
 
-// add runs the missing additions. A later start does it if this role may not change the tables, or if a long
-// transaction uses them, such as a dump. Otherwise, all nodes would wait behind the change for that transaction.
-func (t Tables) add(ctx context.Context, c *pgxpool.Conn) error {
-	if done, err := t.added(ctx, c); err != nil || done >= len(t.Additions) {
-		return err
+// explain describes the error of a migration that was not committed, with the remedy if there is one.
+func (t Tables) explain(err error) error {
+	switch Code(err) {
+	case insufficientPrivilege:
+		return fmt.Errorf("schema %q lacks migrations, and this role is not allowed to create or change its tables and functions: "+
+			"start this program once as the owner of the schema and its tables (see docs/postgres.md); nothing was changed: %w", t.Schema, err)
+	case lockNotAvailable:
+		return fmt.Errorf("schema %q lacks migrations, and a long transaction such as a dump holds one of its tables: "+
+			"start this program again when it has ended; nothing was changed: %w", t.Schema, err)
 	}
-	err := pgx.BeginTxFunc(ctx, c, pgx.TxOptions{IsoLevel: pgx.ReadCommitted}, func(tx pgx.Tx) error {
-		// The wait for other migrations has no limit. Otherwise, a node that starts beside another one could miss the additions.
-		lock := fmt.Sprintf("%s; select pg_advisory_xact_lock(%d); set local lock_timeout = '%s'", patient, int64(schemaLock), lockLimit)
-		if _, err := tx.Exec(ctx, lock); err != nil {
-			return err
-		}
-		done, err := t.added(ctx, tx)
-		if err != nil || done >= len(t.Additions) {
-			return err
-		}
-		if _, err := tx.Exec(ctx, asSchemaOwner, t.Schema); err != nil {
-			return err
-		}
-		for _, sql := range t.Additions[done:] {
-			if _, err := tx.Exec(ctx, t.sql(sql)); err != nil {
-				return err
-			}
-		}
-		return t.note(ctx, tx, "additions", len(t.Additions))
-	})
-	if c := Code(err); c == lockNotAvailable || c == insufficientPrivilege {
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("cannot add to schema %q: %w", t.Schema, err)
-	}
-	return nil
+	return fmt.Errorf("cannot migrate schema %q: %w", t.Schema, err)
 }
 
-// added returns the number of additions that were run.
-func (t Tables) added(ctx context.Context, q querier) (n int, err error) {
-	const readAdded = "select coalesce(max(convert_from(value, 'UTF8')::int), 0) from {meta} where name = 'additions'"
-	err = q.QueryRow(ctx, t.guard.Of(t.sql(readAdded))).Scan(&n)
-	if err != nil {
-		return 0, fmt.Errorf("cannot read the additions to schema %q: %w", t.Schema, err)
+// runMissing runs the migrations behind done.
+func (t Tables) runMissing(ctx context.Context, tx pgx.Tx, done progress) error {
+	if _, err := tx.Exec(ctx, asSchemaOwner, t.Schema); err != nil {
+		return fmt.Errorf("the change to the owner's role: %w", err)
 	}
-	return n, nil
+	for n := done.steps + 1; n <= len(t.Steps); n++ {
+		if err := t.runStep(ctx, tx, n); err != nil {
+			return fmt.Errorf("step %d: %w", n, err)
+		}
+	}
+
+	if _, err := tx.Exec(ctx, limitLocks); err != nil {
+		return err
+	}
+	for n := done.additions + 1; n <= len(t.Additions); n++ {
+		if err := t.runAddition(ctx, tx, n); err != nil {
+			return fmt.Errorf("addition %d: %w", n, err)
+		}
+	}
+	return nil
 }
 
 // note stores a number in the table Meta.
@@ -281,7 +294,8 @@ on conflict (name) do update set value = excluded.value`), name, []byte(strconv.
 }
 
 // runStep runs the migration to a version.
-func (t Tables) runStep(ctx context.Context, tx pgx.Tx, version int, sql string) error {
+func (t Tables) runStep(ctx context.Context, tx pgx.Tx, version int) error {
+	sql := t.Steps[version-1]
 	if version == 1 {
 		// "if not exists" requires the right to create a schema even if the schema exists.
 		var there bool
@@ -298,4 +312,12 @@ func (t Tables) runStep(ctx context.Context, tx pgx.Tx, version int, sql string)
 		return err
 	}
 	return t.note(ctx, tx, "version", version)
+}
+
+// runAddition runs the addition with a number, from 1.
+func (t Tables) runAddition(ctx context.Context, tx pgx.Tx, n int) error {
+	if _, err := tx.Exec(ctx, t.sql(t.Additions[n-1])); err != nil {
+		return err
+	}
+	return t.note(ctx, tx, "additions", n)
 }
