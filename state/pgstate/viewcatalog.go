@@ -71,8 +71,7 @@ const hasFunctions = `exists (select from pg_proc where pronamespace = n.oid and
 // used by a node that cannot create the right one.
 const findSchema = `
 select n.name, n.oid is not null, n.oid is not null and n.comment is null and pg_has_role(n.nspowner, 'usage'),
-  getdatabaseencoding() in ('UTF8', 'SQL_ASCII'), current_user::text,
-  not exists (select from pg_proc p join pg_namespace n on n.oid = p.pronamespace where n.nspname = $4::text and p.proname = 'key_of')
+  getdatabaseencoding() in ('UTF8', 'SQL_ASCII'), current_user::text
 from (select coalesce(n.nspname::text, c.name) as name, c.rank, n.oid, n.nspowner, obj_description(n.oid, 'pg_namespace') as comment
   from unnest($1::text[]) with ordinality c (name, rank) full join pg_namespace n on n.nspname::text = c.name) n
 where case when n.rank is null then n.comment = $2::text and not has_database_privilege(current_database(), 'create')
@@ -174,8 +173,8 @@ func viewNames(t state.Table) []string {
 // readPlace returns a catalog that only knows its schemas.
 func readPlace(ctx context.Context, tx pgx.Tx, store string) (*catalog, error) {
 	c := &catalog{Place: view.Place{Store: store}, marks: make(map[string]mark)}
-	err := tx.QueryRow(ctx, findSchema, view.Schemas(store), schemaComment(store), view.Prefix, store).
-		Scan(&c.Schema, &c.exists, &c.lacksComment, &c.IsUTF8, &c.role, &c.LacksKeyOf)
+	err := tx.QueryRow(ctx, findSchema, view.Schemas(store), schemaComment(store), view.Prefix).
+		Scan(&c.Schema, &c.exists, &c.lacksComment, &c.IsUTF8, &c.role)
 	if errors.Is(err, pgx.ErrNoRows) {
 		err = fmt.Errorf("the schemas %s belong to others: rename one of them", strings.Join(view.Schemas(store), ", "))
 	}

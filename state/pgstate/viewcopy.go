@@ -99,7 +99,7 @@ func (c *catalog) planCopy(t state.Table) func(context.Context, pgx.Tx) error {
 	isNewest := c.marks[view.Identity(t)].newest() == view.Program(t)
 	hides := len(without(stored.Shown, d.Hidden)) < len(stored.Shown)
 	switch {
-	case !isUsed, c.LacksKeyOf, !exists && d.HidesKey(t):
+	case !isUsed, !exists && d.HidesKey(t):
 	case d.HidesKey(t), !t.HasCopy && stored.Table == "":
 		return func(ctx context.Context, tx pgx.Tx) error { return c.dropCopy(ctx, tx, stored) }
 	case !stored.IsIntact || (stored.Definition != d.ID && (isNewest || hides)):

@@ -124,14 +124,15 @@ func TestViewIndexAfterUpdate(t *testing.T) {
 	s.putText(tables[0], "first", "cents: 1")
 	s.putText(tables[0], "Jörg", "cents: 2")
 	s.multiply(2000)
-	s.show(tables[0])
-	s.do("create view mine as table {v}.account")
-	s.want(s.db, "select cents::text from mine where key = 'Jörg'", "2")
 
 	writer := connect()
 	writer.exec("begin; lock table cajun.actors in row exclusive mode")
 	s.do("set lock_timeout = 1;" + addition + "reset lock_timeout")
 	writer.exec("commit")
+	s.show(tables[0])
+	s.do("create view mine as table {v}.account")
+	s.want(s.db, "select cents::text from mine where key = 'Jörg'", "2")
+
 	// Another node is claiming the first index of the table, so this one must not begin the second.
 	writer.exec("begin; insert into cajun.meta values ('_cajun_actors_by_key', '0')")
 	if err := s.keeper().checkIndexes(deadline(t), tables); !errors.Is(err, errBuilding) {
@@ -147,19 +148,6 @@ func TestViewIndexAfterUpdate(t *testing.T) {
 	nodes.Wait()
 	s.want(s.db, valid, "2")
 	s.wantWork("select cents from mine where key = 'Jörg'", 2, 20, 1)
-}
-
-// TestViewKnowsProgramsAfterAddition adds the function for keys while a node of an older program runs.
-func TestViewKnowsProgramsAfterAddition(t *testing.T) {
-	s := newSite(t)
-	s.do("drop function {store}.key_of cascade")
-	old, next := s.programs()
-	running := s.show(old)
-	s.do(inSchema(s.store.schema, tables(s.store.schema).Additions[7]))
-	newer := s.show(next)
-	s.check(running, old)
-	s.want(s.db, account, nextRow)
-	s.wantRest(newer, next)
 }
 
 // TestViewKnowsProgramsInOtherEncoding plans as after a restore into a database with another encoding.

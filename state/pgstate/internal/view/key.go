@@ -5,12 +5,10 @@ import "fmt"
 // This file has the columns key and home. Indexes have the same expressions, so these cannot change.
 
 // TextOfKey returns the expression for a key in the table actors as text. store is the quoted schema of the store.
-func TextOfKey(store, key string) string { return keyText(store+".key_of", key) }
-
-// keyText returns a key as text. Most keys need no escapes, and so no call of the slower function.
-func keyText(function, key string) string {
-	return fmt.Sprintf("case when pg_catalog.octet_length(%[1]s) = pg_catalog.octet_length(%[2]s) then %[1]s else %[3]s(%[2]s) end",
-		"pg_catalog.encode("+key+", 'escape')", key, function)
+// Most keys need no escapes, and so no call of the slower function.
+func TextOfKey(store, key string) string {
+	return fmt.Sprintf("case when pg_catalog.octet_length(%[1]s) = pg_catalog.octet_length(%[2]s) then %[1]s else %[3]s.key_of(%[2]s) end",
+		"pg_catalog.encode("+key+", 'escape')", key, store)
 }
 
 // homeNumber is the Column.Number of the home. No field can have it.
