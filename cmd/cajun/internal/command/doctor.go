@@ -25,8 +25,8 @@ It reports these problems:
   - missing settings in buf.gen.yaml, or missing tools
   - a version mismatch between the generated code and the runtime
   - generated code that is registered twice, or is out of date with its proto file
-  - in workflows (processes): duplicate step names, variables that a step sets for later code, steps
-    in loops over maps, and steps in goroutines, deferred functions or other steps
+  - in workflows (processes): variables that a step sets for later code, and steps in loops over
+    maps or in goroutines
 
 It also gives warnings, hints or advice for:
   - a Go release with known vulnerabilities

@@ -24,18 +24,6 @@ func canFollow(a, b []ast.Node) bool {
 	return !leaves(a[n:])
 }
 
-// isStored reports whether the last node of a path is in a function that the code stores. It may run at any time, or never.
-func isStored(path []ast.Node) bool {
-	for i, n := range path[1:] {
-		if _, ok := n.(*ast.FuncLit); ok {
-			if _, called := path[i].(*ast.CallExpr); !called {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // leaves reports whether a run leaves the surrounding code after the last node of a path.
 func leaves(path []ast.Node) bool {
 	for _, n := range path {
@@ -44,25 +32,6 @@ func leaves(path []ast.Node) bool {
 		}
 		if list := statements(n); len(list) > 0 && ends(list[len(list)-1]) {
 			return true
-		}
-	}
-	return false
-}
-
-// repeats reports whether a loop surely executes the last node of a path more than once, if it has more than one round.
-func repeats(path []ast.Node) bool {
-	for i := len(path) - 1; i > 0; i-- {
-		switch n := path[i-1].(type) {
-		case *ast.IfStmt:
-			if path[i] == n.Body || path[i] == n.Else {
-				return false
-			}
-		case *ast.CaseClause, *ast.CommClause:
-			return false
-		case *ast.ForStmt:
-			return path[i] != n.Init && !leaves(path[i:])
-		case *ast.RangeStmt:
-			return path[i] == n.Body && !leaves(path[i:])
 		}
 	}
 	return false

@@ -1,7 +1,6 @@
 package doctor
 
 import (
-	"fmt"
 	"go/ast"
 	"slices"
 	"strings"
@@ -15,41 +14,10 @@ func checkProcesses(p *project) (found, hints []Finding) {
 
 	for _, f := range files {
 		steps := f.steps()
-		found = slices.Concat(found, checkNames(f, steps), checkMemory(f, steps), checkMaps(f, steps, finder), checkStrayWork(f, code),
-			checkInnerSteps(f, steps))
+		found = slices.Concat(found, checkMemory(f, steps), checkMaps(f, steps, finder), checkGoroutines(f, code))
 		hints = slices.Concat(hints, checkKeys(f, steps), checkReaders(f, steps))
 	}
 	return found, hints
-}
-
-// checkNames finds steps of a process that have the same name.
-func checkNames(f codeFile, steps []step) (found []Finding) {
-	steps = slices.DeleteFunc(slices.Clone(steps), func(s step) bool { return isStored(s.path) })
-	for i, s := range steps {
-		name, constant := text(s.name)
-		if !constant {
-			continue
-		}
-		same := func(other step) bool {
-			otherName, constant := text(other.name)
-			return constant && otherName == name && other.path[0] == s.path[0] && canFollow(other.path, s.path)
-		}
-		if first := slices.IndexFunc(steps[:i], same); first >= 0 {
-			found = append(found, Finding{
-				f.at(s.name),
-				fmt.Sprintf("gives a second step the name %q, as in line %d: the process becomes a dead letter here",
-					name, f.line(steps[first].name)),
-				"give each step a name of its own",
-			})
-		} else if repeats(s.path) {
-			found = append(found, Finding{
-				f.at(s.name),
-				fmt.Sprintf("names a step %q in each round of a loop: the process becomes a dead letter in the second round", name),
-				fmt.Sprintf("add a number to the name, such as fmt.Sprint(%q, i)", name+" "),
-			})
-		}
-	}
-	return found
 }
 
 // isInProcess reports whether the innermost function of a path has a process as a parameter.

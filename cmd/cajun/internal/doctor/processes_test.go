@@ -21,50 +21,6 @@ func checkCode(body string) (found, hints []Finding) {
 
 // mistakes contains processes with one mistake each, and the line and a part of the finding.
 var mistakes = map[string]struct{ code, where, wrong string }{
-	"a name twice": {`if err := p.Step("mail", f.mail); err != nil {
-		return err
-	}
-	return p.Step("mail", f.mail)`, "order.go:4", `a second step the name "mail", as in line 1`},
-	"a name of two kinds": {`_ = p.Turn("paid", f.paid)
-	cajun.Wait[*order, bool](p, "pa" + "id", time.Hour, decided)
-	return nil`, "order.go:2", `the name "paid"`},
-	"a constant twice": {`const name = "pause"
-	p.Sleep(name, time.Hour)
-	p.Sleep("pause", time.Hour)
-	return nil`, "order.go:3", `the name "pause"`},
-	"a name twice in branches": {`return cajun.All(p, "parts", 2,
-		func(p *cajun.Process[*order]) error { _ = p.Step("part", f.one)
-			return p.Step("part", f.two) })`, "order.go:3", `the name "part"`},
-	"a name after a branch that goes on": {`if r.GetMail() {
-		_ = p.Step("tell", f.mail)
-	}
-	return p.Step("tell", f.call)`, "order.go:4", `the name "tell"`},
-	"a name of First and SleepUntil": {`p.SleepUntil("due", r.GetDue().AsTime())
-	_, err := cajun.First(p, "due", f.paid, f.late)
-	return err`, "order.go:2", `the name "due"`},
-	"a name of All and Call": {`_ = cajun.All(p, "parts", 2, f.one, f.two)
-	_, err := cajun.Await(p, "parts", f.agent.Research, r)
-	return err`, "order.go:2", `the name "parts"`},
-	"a name with options": {`_ = p.With(f.quick).Step("mail", f.mail)
-	_, err := cajun.Step(p.With(f.slow), "mail", f.send)
-	return err`, "order.go:2", `the name "mail"`},
-	"a name with options in a variable": {`_ = p.Step("mail", f.mail)
-	if r.GetAgain() {
-		p := p.With(f.quick)
-		return p.Step("mail", f.mail)
-	}
-	return nil`, "order.go:4", `the name "mail"`},
-	"a name twice in a compensation": {`return p.Compensate(func(p *cajun.Process[*order]) error {
-		_ = p.Step("void", f.void)
-		return p.Step("void", f.void)
-	})`, "order.go:3", `the name "void"`},
-	"a name in a loop": {`for _, item := range r.GetItems() {
-		if err := p.Step("reserve", f.reserve(item)); err != nil {
-			return err
-		}
-	}
-	return nil`, "order.go:2", `names a step "reserve" in each round`},
-
 	"a variable": {`var receipt Receipt
 	if err := p.Step("charge", func(ctx context.Context, key string) (err error) {
 		receipt, err = f.card.Charge(ctx, key)
@@ -103,6 +59,13 @@ var mistakes = map[string]struct{ code, where, wrong string }{
 	charge := func(_ context.Context, key string) error { id = f.charge(key); return nil }
 	_ = p.Step("charge", charge)
 	return f.report(id)`, "order.go:4", "the variable id"},
+	"a variable of a step with options": {`id := ""
+	_ = p.With(f.quick).Step("charge", func(_ context.Context, key string) error { id = key; return nil })
+	return f.report(id)`, "order.go:3", "the variable id"},
+	"a variable of a step with options in a variable": {`id := ""
+	quick := p.With(f.quick)
+	_ = quick.Step("charge", func(_ context.Context, key string) error { id = key; return nil })
+	return f.report(id)`, "order.go:4", "the variable id"},
 }
 
 func TestProcessMistakes(t *testing.T) {
@@ -116,48 +79,28 @@ func TestProcessMistakes(t *testing.T) {
 
 func TestProcessesWithoutMistakes(t *testing.T) {
 	for name, code := range map[string]string{
-		"a name in two branches": `if r.GetMail() {
-				return p.Step("tell", f.mail)
-			} else if r.GetPhone() {
-				_ = p.Step("tell", f.call)
-			} else {
-				_ = p.Step("tell", f.visit)
-			}
+		"a variable in another branch": `id := ""
+			if r.GetMail() { _ = p.Step("one", func(_ context.Context, key string) error { id = key; return nil }) } else { f.log(id) }
+			return nil`,
+		"a variable in another case": `id := ""
 			switch {
-			case r.GetFast():
-				_ = p.Step("send", f.fly)
+			case r.GetMail():
+				_ = p.Step("one", func(_ context.Context, key string) error { id = key; return nil })
 			default:
-				_ = p.Step("send", f.drive)
+				f.log(id)
 			}
 			return nil`,
-		"a name after branches that all return": `if r.GetMail() {
-				_ = p.Step("tell", f.mail)
+		"a variable after branches that all return": `id := ""
+			if r.GetMail() {
+				_ = p.Step("one", func(_ context.Context, key string) error { id = key; return nil })
 				if r.GetFast() { return nil } else { return f.slow() }
 			}
 			if r.GetPhone() {
-				_ = p.Step("tell", f.call)
+				_ = p.Step("two", func(_ context.Context, key string) error { id = key; return nil })
 				switch { case r.GetFast(): return nil; default: panic("slow") }
 			}
-			return p.Step("tell", f.visit)`,
-		"a name after a branch that returns": `if err := p.Step("book", f.book); err != nil {
-				if r.GetMail() {
-					return p.Step("sorry", f.mail)
-				}
-				return p.Step("sorry", f.call)
-			}
-			return p.Step("sorry", f.visit)`,
-		"names with numbers": `for i := range 3 { p.Sleep(fmt.Sprint("pause ", i), time.Hour) }; p.Sleep("pause ", time.Hour); return nil`,
-		"a loop that ends":   `for { if r.GetMail() { return nil }; _ = p.Step("mail", f.mail); break }; return nil`,
-		"loops with one step": `for _, item := range r.GetItems() { if item.GetLast() { _ = p.Step("last", f.last) } }
-			for range r.GetItems() { _ = p.Step("first", f.first); break }
-			return nil`,
-		"a function for errors": `cancel := func() error { return p.Step("cancel", f.cancel) }
-			if r.GetMail() { return cancel() }
-			return p.Step("cancel", f.stop)`,
-		"names of two processes": `handle(func(p *cajun.Process[*order]) error { return p.Step("a", f.a) })
-			handle(func(p *cajun.Process[*order]) error { return p.Step("a", f.a) })
-			return p.Step("a", f.a)`,
-		"names of something else": `{ var p test; p.Step("a", f.a); p.Step("a", f.a); cajun := p; cajun.Step(1, "a", f.a); cajun.Step(1, "a", f.a) }; return nil`,
+			return f.report(id)`,
+		"steps of something else": `{ var p test; go p.Step("a", f.a); cajun := p; go cajun.Step(1, "a", f.a) }; return nil`,
 		"a shadowed variable": `id := "none"
 			_ = p.Step("charge", func(_ context.Context, key string) error { id := f.charge(key); id += "x"; return f.log(id) })
 			return f.report(id)`,
@@ -202,11 +145,11 @@ func TestProcessesWithoutMistakes(t *testing.T) {
 			_ = cajun.All(p, "parts", 2, func(p *cajun.Process[*order]) (err error) { id, err = cajun.Step(p, "id", f.id); return err })
 			_ = p.Compensate(func(p *cajun.Process[*order]) (err error) { id, err = cajun.Step(p, "undo", f.id); return err })
 			return f.report(id)`,
-		"With of another type": `log := f.log.With("a", 1); log.Step("a", 1); log.Step("a", 1); return nil`,
+		"With of another type": `log := f.log.With("a", 1); go log.Step("a", 1); return nil`,
 		"a key that nobody needs": `now, _ := cajun.Step(p, "now", func(context.Context, string) (string, error) { return time.Now().UTC().String(), nil })
 			return f.report(now)`,
-		"code that does not compile": `p.Step("a", f.a); p.Step("a", f.a); return }}`,
-		"calls without arguments":    `p.Step(); cajun.Step(); cajun.Step(p); p.Step("a"); p.Step("a"); p.Sleep(); cajun.Step(p, "b"); return nil`,
+		"code that does not compile": `go p.Step("a", f.a); return }}`,
+		"calls without arguments":    `p.Step(); cajun.Step(); cajun.Step(p); p.Step("a"); p.Sleep(); cajun.Step(p, "b"); return nil`,
 	} {
 		if found, hints := checkCode(code); len(found) > 0 || len(hints) > 0 {
 			t.Errorf("%s: found %q and %q", name, found, hints)
@@ -229,7 +172,7 @@ func TestIgnoredKeys(t *testing.T) {
 
 // TestAliasOfProcess checks a process whose type has another name, which is in another file of the package.
 func TestAliasOfProcess(t *testing.T) {
-	code := processHead + "func run(p *process) { p.Sleep(\"a\", 1); p.Sleep(\"a\", 1) }\n"
+	code := processHead + "func run(p *process) { go p.Sleep(\"a\", 1) }\n"
 	alias := processHead + "type process = cajun.Process[*order]\n"
 	for other, want := range map[string]int{"shop/types.go": 1, "types.go": 0} {
 		if found, _ := checkProcesses(&project{code: []goFile{{"shop/a.go", code}, {other, alias}}}); len(found) != want {
@@ -240,12 +183,12 @@ func TestAliasOfProcess(t *testing.T) {
 
 // TestProcessesInProject checks which files of a project are read.
 func TestProcessesInProject(t *testing.T) {
-	twice := processHead + "func run(p *cajun.Process[*order]) { p.Sleep(\"a\", 1); p.Sleep(\"a\", 1) }\n"
+	wrong := processHead + "func run(p *cajun.Process[*order]) { go p.Sleep(\"a\", 1) }\n"
 	files := healthy(t)
 	for _, name := range []string{"shop/order.go", "shop/order_test.go", "vendor/x/order.go", "testdata/order.go"} {
-		files[name] = twice
+		files[name] = wrong
 	}
-	files["shop/made.go"] = "// Code generated by x. DO NOT EDIT.\n\n" + twice
+	files["shop/made.go"] = "// Code generated by x. DO NOT EDIT.\n\n" + wrong
 	if found := check(t, files); len(found) != 1 || !strings.HasPrefix(found[0].Where, "shop/order.go:1:") {
 		t.Errorf("found %q", found)
 	}
@@ -284,7 +227,7 @@ func TestProcessesInDocs(t *testing.T) {
 }
 
 func TestProcessWithReply(t *testing.T) {
-	code := processHead + `func run(p *cajun.Process[*order], r *Task) (*Reply, error) { p.Sleep("a", 1); p.Sleep("a", 1); return nil, nil }`
+	code := processHead + `func run(p *cajun.Process[*order], r *Task) (*Reply, error) { go p.Sleep("a", 1); return nil, nil }`
 	if found, _ := checkProcesses(&project{code: []goFile{{"order.go", code}}}); len(found) != 1 {
 		t.Errorf("found %q", found)
 	}

@@ -7,14 +7,14 @@ import (
 	"testing"
 )
 
-func TestStraySteps(t *testing.T) {
+func TestStepsInGoroutines(t *testing.T) {
 	const helpers = `
 		func (f flow) pay(p *cajun.Process[*order]) error { return ship(p) }
 		func ship(p *cajun.Process[*order]) error { return p.Step("ship", send) }
 		func post[T any](p *cajun.Process[T]) error { return p.Step("post", send) }
 		func note(p *cajun.Process[*order]) { println(p.Key()) }
 		func serve() { cajun.HandleProcess(method, ship) }`
-	const inGoroutine, isDeferred, isInner = "in a goroutine", "defers a step", "inside another one"
+	const inGoroutine = "in a goroutine"
 
 	for body, want := range map[string]string{
 		`go func() { p.Step("a", send) }()`: inGoroutine,
@@ -25,19 +25,13 @@ func TestStraySteps(t *testing.T) {
 		`group.Go(func() error { return f.pay(p) })`:               inGoroutine,
 		`work := func() { ship(p) }; all.Go(work)`:                 inGoroutine,
 		`if p.Version() == 0 { go ship(p) }`:                       inGoroutine,
-		`defer p.Step("a", send)`:                                  isDeferred,
-		`defer func() { cajun.Turn(p, "a", change) }()`:            isDeferred,
-		`if !p.IsNew("a") { defer ship(p) }`:                       isDeferred,
 
-		`p.Step("a", func(_ context.Context, key string) error { _ = key; return p.Turn("b", change) })`: isInner,
-		`p.Step("a", func(_ context.Context, key string) error { _ = key; return p.Step("b", send) })`:   isInner,
-
-		`go note(p); defer note(p); defer func() { recover() }()`:                                  "",
-		`defer p.Compensate(func(p *cajun.Process[*order]) error { return ship(p) })`:              "",
-		`defer p.Compensate(ship); defer p.Compensate(f.pay)`:                                      "",
+		`go note(p)`:                         "",
+		`go serve(); go pid.Collect(ctx, r)`: "",
+		`go handle(ship); go handle(f.pay)`:  "",
+		`go handle(func(p *cajun.Process[*order]) error { return ship(p) })`:                       "",
 		`cajun.First(p, "a", func(p *cajun.Process[*order]) error { return p.Turn("b", change) })`: "",
-		`go serve(); go pid.Collect(ctx, r)`:                                                       "",
-		`if p.IsNew("a") { ship(p) }`:                                                              "",
+		`if p.IsNew("a") { ship(p) }`: "",
 	} {
 		code := processHead + "func (f flow) Collect(p *cajun.Process[*order], r *shopv1.CollectRequest) error { " + body + "\n f.pay(p) }" + helpers
 		p := &project{code: []goFile{{"order.go", code}}}
