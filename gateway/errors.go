@@ -3,7 +3,6 @@ package gateway
 import (
 	"context"
 	"errors"
-	"strings"
 
 	"connectrpc.com/connect/v2"
 
@@ -21,42 +20,52 @@ func publicError(err error) *connect.Error {
 		return withOutcome(connect.NewError(connect.CodeInternal, "the call failed"),
 			cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED).WithCause(hide(err))
 	}
+
 	status, details := statusOf(e)
 	code := e.Code()
 	message := e.Message()
+	reason := rpc.ReasonOf(e)
+	needsLog := false
 	switch {
 	case status.GetInternalText():
-		message = rpc.ActorFailed + passedLimit(code, message)
+		message = rpc.ActorFailed + passedLimit(code, reason)
+		needsLog = true
 		if isUnexpected(e) {
 			code = connect.CodeInternal
 		}
 	case rpc.IsOfHandler(cajun.OutcomeOf(e)):
 	default:
-		message = rpc.PublicText(e.Code(), message, rpc.ExceededIn(details))
+		message, needsLog = rpc.PublicText(e)
 	}
+
+	details = rpc.WithoutReason(details)
 	if status.GetInternalText() || e.IsRemote() {
 		details = rpc.OnlyLimit(details)
 	}
-	if message != e.Message() && (strings.HasPrefix(message, rpc.ActorFailed) || message == rpc.NotConfigured) {
+	if needsLog {
 		err = hide(err)
 	}
+
 	out := connect.NewError(code, message)
 	for _, d := range details {
 		out = out.WithDetail(d)
+	}
+	if reason.IsShortOfRoom() {
+		out = out.WithCause(errNoRoom)
 	}
 	return withOutcome(out, status.GetOutcome()).WithCause(err)
 }
 
 // passedLimit returns a fixed text for the limit whose error a handler has passed on, or "". Without it, a client would take the code
 // for overload, and repeat its call. The error's own text stays hidden, because it can contain the keys of other actors.
-func passedLimit(code connect.Code, internal string) string {
+func passedLimit(code connect.Code, reason rpc.Reason) string {
 	switch {
 	case code != connect.CodeResourceExhausted:
-	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_SIZE):
+	case reason == rpc.PassedSize:
 		return ", because the call needs too many actors, rows or bytes: ask for less, because a retry usually fails, too"
-	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_MESSAGES):
+	case reason == rpc.PassedMessages:
 		return ", because the call sends too many messages, or too many messages wait"
-	case rpc.PassesOn(internal, cajunv1.Limit_LIMIT_TIMERS):
+	case reason == rpc.PassedTimers:
 		return ", because an actor has too many timers"
 	}
 	return ""
@@ -78,12 +87,6 @@ func isUnexpected(err error) bool {
 	status, _ := statusOf(e)
 	return status.GetInternalText()
 }
-
-// These texts of rpc.PublicText say that a later attempt may find room.
-const (
-	heldCalls      = rpc.HeldCalls
-	tooManyStreams = rpc.TooManyStreams
-)
 
 // ownError returns the error of the gateway, or of the user's code in it, with a code and a text. Connect would send
 // ordinary Go errors and errors of other servers without a text. The log gets their texts, unless a context has ended.

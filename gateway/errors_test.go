@@ -36,7 +36,6 @@ func TestNodeNamesAreHidden(t *testing.T) {
 		connect.CodeUnavailable:        "node n1 cannot be reached: dial tcp 10.0.0.5:7000",
 		connect.CodeDeadlineExceeded:   "the deadline passed while the actor's node n1 handled it",
 		connect.CodeCanceled:           "the caller cancelled the call while the actor's node n1 handled it",
-		connect.CodeResourceExhausted:  "node n1 already sends 65536 streams, which is the maximum: use more nodes",
 		connect.CodeFailedPrecondition: "EXACTLY_ONCE calls need a state store on the actor's node, and node n1 has none: start it with WithState",
 		connect.CodeUnimplemented:      `no live node of cluster "n1" has the method Add of desk.v1.Desk`,
 		connect.CodeNotFound:           `no node of cluster "n1" has ever hosted the kind desk.v1.Desk`,
@@ -46,10 +45,14 @@ func TestNodeNamesAreHidden(t *testing.T) {
 			t.Errorf("%v: %v", code, got)
 		}
 	}
-	full := "the turn was not stored: " + state.ErrFull.Error() + ": etcd at n1"
-	if got := gateway.PublicError(connect.NewError(connect.CodeResourceExhausted, full).WithDetail(detail)); strings.Contains(got.Error(), "n1") ||
-		!strings.Contains(got.Error(), "full") {
-		t.Errorf("a full store: %v", got)
+	for want, fail := range map[string]*rpc.Failure{
+		"the store is full":           rpc.LeaseRefused(fmt.Errorf("%w: etcd at n1", state.ErrFull)),
+		"maximum number of streams":   rpc.Because(rpc.StreamsFull, "n1 is full"),
+		"too many calls of this sort": rpc.Because(rpc.NodeBusy, "n1 is full").Exceeds(cajunv1.Limit_LIMIT_MAILBOX),
+	} {
+		if got := gateway.PublicError(fail.Err()).Error(); strings.Contains(got, "n1") || !strings.Contains(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
 	}
 	// Clients do get texts about their own request.
 	const text = "the request of desk.v1.Desk/Try has 5 bytes, at most 4 are allowed: send less at a time"
@@ -130,7 +133,8 @@ func TestPassedLimit(t *testing.T) {
 		return err
 	})
 	for script, limit := range map[string]cajunv1.Limit{"messages": cajunv1.Limit_LIMIT_MESSAGES, "timers": cajunv1.Limit_LIMIT_TIMERS} {
-		o.on(script, func(context.Context) error { return rpc.Exceeded(limit, "secret").Err() })
+		const misleading = "secret (a limit of size)" // the text decides nothing
+		o.on(script, func(context.Context) error { return rpc.Exceeded(limit, misleading).Err() })
 	}
 	o.eachGateway(t, func(t *testing.T, base string) {
 		for script, text := range map[string]string{"large": "a retry usually fails, too (log reference ", "nested": "rows or bytes",

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"cmp"
+	"errors"
 	"net/http"
 	"strconv"
 	"strings"
@@ -24,6 +25,14 @@ const (
 	usualRetry = time.Second
 )
 
+// errNoRoom is a cause of the errors for clients after which a later attempt may find room.
+var errNoRoom = errors.New("there is no room for the call now")
+
+// noRoom returns the error of a call for which the gateway has no room now.
+func noRoom(format string, args ...any) error {
+	return notExecuted(connect.Errorf(connect.CodeResourceExhausted, format, args...).WithCause(errNoRoom))
+}
+
 // retryAfter returns when a call that was refused for lack of room can be made again. It returns 0 for other errors, and if the call
 // may have been executed, because proxies and clients repeat a request with Retry-After by themselves.
 func retryAfter(e *connect.Error) time.Duration {
@@ -38,9 +47,7 @@ func retryAfter(e *connect.Error) time.Duration {
 	case cajunv1.Limit_LIMIT_OVERLOAD, cajunv1.Limit_LIMIT_MAILBOX, cajunv1.Limit_LIMIT_MEMORY:
 		return cmp.Or(time.Duration(exceeded.GetRetryAfterMillis())*time.Millisecond, usualRetry)
 	}
-	text := e.Message()
-	isGatewayFull := strings.HasPrefix(text, noSlot) || strings.HasPrefix(text, noStream) || strings.HasPrefix(text, socketFull)
-	if isGatewayFull || text == heldCalls || text == tooManyStreams {
+	if errors.Is(e, errNoRoom) {
 		return usualRetry
 	}
 	return 0

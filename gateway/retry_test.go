@@ -64,6 +64,8 @@ func TestRetryAfter(t *testing.T) {
 	var refusal atomic.Pointer[rpc.Failure]
 	o := open(t, gateway.WithPreviews(), gateway.WithCORS("https://shop.example"),
 		gateway.WithAuthorize(func(context.Context, gateway.Request) (string, error) { return "", refusal.Load().Err() }))
+	held := rpc.Refuse(connect.CodeResourceExhausted, "secret")
+	held.Reason = rpc.HeldCalls
 	for name, tt := range map[string]struct {
 		fail            *rpc.Failure
 		seconds, millis string
@@ -71,8 +73,10 @@ func TestRetryAfter(t *testing.T) {
 		"overload":  {rpc.Overloaded("secret", "why", 2010*time.Millisecond, false), "3", "2010"},
 		"mailbox":   {rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX, "the mailbox is full"), "1", "1000"},
 		"memory":    {rpc.Exceeded(cajunv1.Limit_LIMIT_MEMORY, "the memory of secret is full"), "1", "1000"},
-		"owners":    {rpc.Refuse(connect.CodeResourceExhausted, "too many calls wait for owners of their actors: secret"), "1", "1000"},
-		"streams":   {rpc.Refuse(connect.CodeResourceExhausted, "node secret already sends 5 streams"), "1", "1000"},
+		"owners":    {held, "1", "1000"},
+		"streams":   {rpc.Because(rpc.StreamsFull, "secret"), "1", "1000"},
+		"watches":   {rpc.Because(rpc.WatchesFull, "secret"), "1", "1000"},
+		"busy":      {rpc.Because(rpc.NodeBusy, "secret"), "1", "1000"},
 		"too large": {fail: rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the request is too large")},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -6,15 +6,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"connectrpc.com/connect/v2"
-
 	"github.com/cajun-go/cajun/internal/input"
 )
 
-// noSlot begins the error of a request that gets no slot.
-const noSlot = "the gateway already serves the maximum number of requests"
-
-func noSlotError() error { return refuse(connect.CodeResourceExhausted, "%s: try again later", noSlot) }
+// noSlotError returns the error of a request that gets no slot.
+func noSlotError() error {
+	return noRoom("the gateway already serves the maximum number of requests: try again later")
+}
 
 const (
 	// crowdedFor is how long a gateway counts as crowded after it has refused a request. Refused clients return within this time.
@@ -67,9 +65,6 @@ func methodOf(path string) string {
 	return path[strings.LastIndexByte(path[:last], '/')+1:]
 }
 
-// noStream begins the error of a request whose streams or watches the gateway has no room for.
-const noStream = "the gateway already serves the maximum number of streams and watches"
-
 // place is what a request holds of the limits: a slot, or room for streams. The nil value is for requests that the gateway makes
 // itself, within another one.
 type place struct {
@@ -105,7 +100,7 @@ func (p *place) reserveStreams(n int) error {
 	}
 	if p.slots.freeStreams.Add(-int64(n)) < 0 {
 		p.slots.freeStreams.Add(int64(n))
-		return refuse(connect.CodeResourceExhausted, "%s: try again later, or use more gateways", noStream)
+		return noRoom("the gateway already serves the maximum number of streams and watches: try again later, or use more gateways")
 	}
 	p.streams += int64(n)
 	return refusalOf(p.memory.Keep(int64(n) * streamBytes))

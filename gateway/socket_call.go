@@ -111,9 +111,6 @@ func (op *operation) readAddress() error {
 	return nil
 }
 
-// socketFull begins the error of a frame for which its socket or its lane has no room.
-const socketFull = "too many frames of this socket wait"
-
 // join adds the operation to its socket and its lane. The caller holds the socket's mu.
 func (op *operation) join() error {
 	s := op.socket
@@ -122,7 +119,7 @@ func (op *operation) join() error {
 		return refuse(connect.CodeUnavailable, "the socket is closing: connect again, to any gateway")
 	}
 	if s.openBytes > 0 && s.openBytes+op.size > maxBytesPerSocket {
-		return refuse(connect.CodeResourceExhausted, "%s, with over %d bytes: send less, or wait for replies", socketFull, maxBytesPerSocket)
+		return noRoom("too many frames of this socket wait, with over %d bytes: send less, or wait for replies", maxBytesPerSocket)
 	}
 
 	lane := laneID{kind: op.address.service, key: op.address.key}
@@ -131,7 +128,7 @@ func (op *operation) join() error {
 	}
 	op.ticket = s.lanes.join(lane)
 	if op.ticket == nil {
-		return refuse(connect.CodeResourceExhausted, "%s for the actor: send less, or wait for replies", socketFull)
+		return noRoom("too many frames of this socket wait for the actor: send less, or wait for replies")
 	}
 
 	s.running.enter()

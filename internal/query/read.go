@@ -152,7 +152,7 @@ func (cs *Cursors) find(d *dispatch.Dispatcher, r *adminv1.ReadActors) (*cursor,
 	case c != nil || r.GetRange() == nil:
 		return nil, rpc.Unavailable("node %s has ended the loop over the states: begin again", d.Node)
 	case len(cs.open) >= maxCursors:
-		return nil, rpc.Refuse(connect.CodeResourceExhausted, "node %s reads states for %d other loops: try again later", d.Node, maxCursors)
+		return nil, rpc.Because(rpc.NodeBusy, "node %s reads states for %d other loops: try again later", d.Node, maxCursors)
 	case cs.open == nil:
 		cs.open = make(map[string]*cursor)
 	}

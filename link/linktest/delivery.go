@@ -33,7 +33,7 @@ func testDelivery(t *testing.T, n *net) {
 	}
 	response := link.Response{
 		ID: 7, Code: 5, Message: "no", Outcome: guarantee.NotCommitted, Retryable: true, InternalText: true,
-		Replayed: true, Final: true,
+		Replayed: true, Final: true, Reason: 3,
 		Payload: []byte("reply"),
 	}
 	if err := b.Send(t.Context(), a.peer(), link.Frame{Response: &response}); err != nil {

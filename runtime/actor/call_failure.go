@@ -103,6 +103,7 @@ func notCommitted(err error) *rpc.Failure {
 	}
 	if errors.Is(err, state.ErrFull) {
 		f.Code = connect.CodeResourceExhausted
+		f.Reason = rpc.StoreFull
 		f.Message += ": " + err.Error()
 	}
 	return f

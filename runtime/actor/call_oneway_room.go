@@ -47,8 +47,8 @@ func (n *node) noRoomForExcess() *rpc.Failure {
 	if n.excess.Load() < crowdedExcess+onTheirWay {
 		return nil
 	}
-	return rpc.Exceeded(cajunv1.Limit_LIMIT_MAILBOX, "node %s holds too many one-way calls for actors that are full or move: "+
-		"call less often, or shard the work over more actors", n.Node)
+	return rpc.Because(rpc.NodeBusy, "node %s holds too many one-way calls for actors that are full or move: "+
+		"call less often, or shard the work over more actors", n.Node).Exceeds(cajunv1.Limit_LIMIT_MAILBOX)
 }
 
 // mailboxFull returns the failure of a call to an actor for which so many calls wait.

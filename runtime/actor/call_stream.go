@@ -4,8 +4,6 @@ import (
 	"context"
 	"time"
 
-	"connectrpc.com/connect/v2"
-
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/call/stream"
 )
@@ -39,8 +37,7 @@ func (c *call) openStream() (*stream.Producer, *rpc.Failure) {
 	open := n.streams.Add(1)
 	if open > maxStreams {
 		n.streams.Add(-1)
-		return nil, rpc.Refuse(connect.CodeResourceExhausted,
-			"node %s already sends %d streams, which is the maximum: use more nodes", n.Node, maxStreams)
+		return nil, rpc.Because(rpc.StreamsFull, "node %s already sends %d streams, which is the maximum: use more nodes", n.Node, maxStreams)
 	}
 
 	config := stream.Config{Method: c.method.spec, Owner: streamOwner{a}, Turn: c.turn(),

@@ -308,12 +308,13 @@ func (w *attempts) Failed(f *rpc.Failure) {
 		return
 	}
 	d := w.delivery
+	hasNoRoom := f.Code == connect.CodeResourceExhausted // for example, because a poison message runs alone there
 	switch {
 	case w.at == "" || w.at == w.node.Session.ID():
 	case f.Reason == rpc.FirstInQuarantine:
 		*d.Whereabouts = outbox.Whereabouts{FrontOn: w.at}
 		w.stopped = &attempt.Failure{AtFront: true}
-	case f.Outcome == guarantee.NotExecuted && f.Reason != rpc.NoRoom: // for example, because the node has crashed
+	case f.Outcome == guarantee.NotExecuted && !hasNoRoom: // for example, because the node has crashed
 	case f.Outcome != guarantee.MaybeExecuted:
 		*d.Whereabouts = outbox.Whereabouts{} // the node has answered
 	case !attempt.IsAlone(d.Retry) || d.FrontOn == w.at:

@@ -57,6 +57,7 @@ func notClaimed(node string, err error) *rpc.Failure {
 	f := rpc.Unavailable("%s could not claim the actor's shard: %v", node, err).WithCause(err)
 	if errors.Is(err, metadata.ErrFull) {
 		f.Code = connect.CodeResourceExhausted
+		f.Reason = rpc.StoreFull
 		f.Retryable = false
 	}
 	return f

@@ -82,7 +82,8 @@ func (s *sender) retry(ctx context.Context, o *outgoing, first *rpc.Failure) *rp
 			count := s.waitingCalls.Add(1)
 			if count > maxWaitingCalls {
 				fail.Code = connect.CodeResourceExhausted
-				fail.Message = rpc.HeldCalls + ": " + latest
+				fail.Reason = rpc.HeldCalls
+				fail.Message = rpc.HeldCallsText + ": " + latest
 				return fail
 			}
 		}

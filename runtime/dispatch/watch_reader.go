@@ -98,7 +98,7 @@ func Watch(ctx context.Context, read Read, bell sleep.Bell) (*Reader, error) {
 	readers := d.watches.readers.Add(1)
 	if readers > maxReaders {
 		d.watches.readers.Add(-1)
-		return nil, rpc.Refuse(connect.CodeResourceExhausted, "node %s already has %d watches, which is the maximum: use more nodes",
+		return nil, rpc.Because(rpc.WatchesFull, "node %s already has %d watches, which is the maximum: use more nodes",
 			d.Node, maxReaders).Err()
 	}
 

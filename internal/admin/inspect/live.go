@@ -67,7 +67,7 @@ func (l *Local) awaitCommit(ctx context.Context, r *adminv1.AwaitCommitRequest) 
 func (l Live) WatchCall(ctx context.Context, r *adminv1.WatchCallRequest, stream adminv1connect.LiveServiceWatchCallServerStream) error {
 	defer l.watches.Add(-1)
 	if l.watches.Add(1) > maxWatches {
-		return rpc.Refuse(connect.CodeResourceExhausted, "node %s already serves %d watches of operators, which is the maximum: end one, "+
+		return rpc.Because(rpc.NodeBusy, "node %s already serves %d watches of operators, which is the maximum: end one, "+
 			"or ask another node", l.Node, maxWatches).Err()
 	}
 	w, read, err := l.newWatch(ctx, r)

@@ -106,7 +106,7 @@ func (l *Local) Handle(from *peer.Peer, r *link.Request) *rpc.Failure {
 	}
 	if count.Add(1) > maxRequests {
 		count.Add(-1)
-		return rpc.Refuse(connect.CodeResourceExhausted, "node %s answers too many operators now: ask again later", l.Node)
+		return rpc.Because(rpc.NodeBusy, "node %s answers too many operators now: ask again later", l.Node)
 	}
 	id := r.ID // the link reuses r
 	l.Tasks.Go(func() {

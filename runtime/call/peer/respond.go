@@ -70,12 +70,13 @@ func (p *Peer) send(ctx context.Context, frame *link.Response) error {
 // caller would wait until its deadline.
 func replaceUnsendable(frame *link.Response, why error) *link.Response {
 	instead := &link.Response{ID: frame.ID, Code: uint32(connect.CodeInternal), Outcome: guarantee.MaybeExecuted,
-		Part: frame.Part, Last: frame.Part > 0}
+		Reason: rpc.NoReason.Number(), Part: frame.Part, Last: frame.Part > 0}
 	what := "reply"
 	if frame.Code != 0 {
 		what = "error"
 		instead.Code = frame.Code
 		instead.Outcome = frame.Outcome
+		instead.Reason = frame.Reason
 		instead.Final = frame.Final
 	}
 	instead.Message = strings.ToValidUTF8(fmt.Sprintf("the actor's %s cannot be sent: %v", what, why), "?")
@@ -144,11 +145,9 @@ func (p *Peer) queueResponse(frame *link.Response) {
 
 	kept := *frame
 	if q.bytes+len(frame.Payload) > maxQueuedBytes {
-		kept = link.Response{
-			ID: frame.ID, Code: uint32(connect.CodeUnavailable), Outcome: guarantee.MaybeExecuted, Retryable: true,
-			Message: "the actor has replied, but too many replies wait to be sent to the caller's node: " +
-				"make fewer calls at the same time, or ask for smaller replies",
-		}
+		kept = link.Response{ID: frame.ID}
+		rpc.FillFailure(&kept, rpc.Lost("the actor has replied, but too many replies wait to be sent to the caller's node: "+
+			"make fewer calls at the same time, or ask for smaller replies"))
 	}
 	kept.Payload = bytes.Clone(kept.Payload)
 	q.responses = append(q.responses, kept)

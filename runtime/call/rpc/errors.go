@@ -157,6 +157,7 @@ func Unavailable(format string, args ...any) *Failure {
 func LeaseRefused(full error) *Failure {
 	f := Unavailable("the node takes no calls, because it cannot renew its lease: %v", full)
 	f.Code = connect.CodeResourceExhausted
+	f.Reason = StoreFull
 	f.Retryable = false
 	return f
 }
@@ -193,6 +194,7 @@ func (f *Failure) Err() error {
 	if d, err := connectproto.NewErrorDetail(status); err == nil {
 		e = e.WithDetail(d)
 	}
+	e = f.Reason.addTo(e)
 	if limit := f.limit(); limit != nil {
 		return e.WithCause(errors.Join(limit, f.Cause))
 	}
@@ -217,11 +219,13 @@ func HandlerError(err error) *Failure {
 			}
 			f.Message = CleanText(whole)
 		}
+		if reason := ReasonOf(e); reason.isPassedOn() {
+			f.Reason = reason
+		}
 		if f.InternalText {
-			f.Message += limitNote(ExceededIn(e.Details()).GetLimit())
+			f.notePassedLimit(ExceededIn(e.Details()).GetLimit())
 		}
 		f.addDetails(e.Details())
-		f.Reason = decodeReason(f) // the code may pass on the error of a call
 		return f.addPause(err)
 	}
 	f.Message = CleanText(err.Error())

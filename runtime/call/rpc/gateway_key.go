@@ -6,8 +6,12 @@ import (
 	"encoding/binary"
 )
 
-// GatewayKeyPrefix begins each GatewayKey.
-const GatewayKeyPrefix = "gateway:"
+const (
+	// GatewayKeyPrefix begins each GatewayKey.
+	GatewayKeyPrefix = "gateway:"
+	// GatewayCallText names a call with such a key in errors, because its client knows only its own key.
+	GatewayCallText = "a call with this Idempotency-Key"
+)
 
 // GatewayKey returns the idempotency key under which an actor remembers the call of a gateway's client. The hash includes the length of
 // the principal, so that no two pairs of principal and key are equal. The prefix ensures that callers in the cluster do not use the same

@@ -3,7 +3,6 @@ package rpc
 import (
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -143,23 +142,27 @@ func (f *Failure) limit() error {
 	return nil
 }
 
-// limitNote returns the words that name a limit in the text of an error that a handler passes on, or "". The detail is not passed on,
-// because it would say that the call of that handler has exceeded the limit itself.
-func limitNote(l cajunv1.Limit) string {
+// These notes name a limit in the text of an error that a handler passes on. They are stored and sent, so never reword them.
+const (
+	sizeNote     = " (a limit of size)"
+	messagesNote = " (a limit of messages)"
+	timersNote   = " (the limit of timers)"
+)
+
+// notePassedLimit notes the limit whose error a handler has returned. The detail is not passed on, because it would say that the call
+// of that handler has exceeded the limit itself.
+func (f *Failure) notePassedLimit(l cajunv1.Limit) {
 	switch l {
 	case cajunv1.Limit_LIMIT_SIZE:
-		return " (a limit of size)"
+		f.Reason = PassedSize
+		f.Message += sizeNote
 	case cajunv1.Limit_LIMIT_MESSAGES:
-		return " (a limit of messages)"
+		f.Reason = PassedMessages
+		f.Message += messagesNote
 	case cajunv1.Limit_LIMIT_TIMERS:
-		return " (the limit of timers)"
+		f.Reason = PassedTimers
+		f.Message += timersNote
 	}
-	return ""
-}
-
-// PassesOn reports whether this internal text is that of a handler which has failed with the error of a limit: of size, messages or timers.
-func PassesOn(text string, l cajunv1.Limit) bool {
-	return limitNote(l) != "" && strings.Contains(text, limitNote(l))
 }
 
 // RequestTooLarge returns the failure of a call whose request has more bytes than the limit.

@@ -1,9 +1,9 @@
 package rpc
 
 import (
+	"cmp"
 	"errors"
 	"slices"
-	"strings"
 
 	"connectrpc.com/connect/v2"
 
@@ -12,62 +12,63 @@ import (
 
 // This file decides which errors are written for clients outside the cluster.
 
-// These texts take the place of internal ones.
 const (
-	// ActorFailed and NotConfigured replace texts that only the log has.
-	ActorFailed   = "the actor failed"
-	NotConfigured = "the actor's node is not configured for this call"
-	// HeldCalls begins the runtime's error when too many calls wait.
-	HeldCalls = "too many calls wait for owners of their actors"
-	// TooManyStreams is the text for clients if a node refuses a further stream.
-	TooManyStreams = "the actor's node already serves the maximum number of streams"
+	// ActorFailed replaces the text of a fault, which only the log has.
+	ActorFailed = "the actor failed"
+	// HeldCallsText begins the text of HeldCalls. Clients do not get the rest.
+	HeldCallsText = "too many calls wait for owners of their actors"
 )
 
-// fullStore is part of the errors of a store without free space. These errors also contain the
-// address of the store.
-const fullStore = "the store is full"
+// PublicText returns the text for clients of an error of the runtime. needsLog is true if that text does not tell what has happened.
+func PublicText(e *connect.Error) (text string, needsLog bool) {
+	text, needsLog = fixedText(e.Code(), ReasonOf(e), ExceededIn(e.Details()))
+	return cmp.Or(text, e.Message()), needsLog
+}
 
-// PublicText returns the text for clients in place of the runtime's own text.
-func PublicText(code connect.Code, message string, exceeded *cajunv1.ExceededLimit) string {
-	limit := exceeded.GetLimit()
+// fixedText is PublicText for the parts of a failure. It returns "" if clients may see the runtime's own text.
+func fixedText(code connect.Code, reason Reason, exceeded *cajunv1.ExceededLimit) (text string, needsLog bool) {
 	switch code {
-	case connect.CodeInvalidArgument:
-		// The client knows its own key, but not the key that callKey returns.
-		if rest, ok := strings.CutPrefix(message, `call key:"`+GatewayKeyPrefix); ok {
-			_, rest, _ = strings.Cut(rest, `"`)
-			return "a call with this Idempotency-Key" + rest
-		}
 	case connect.CodeUnavailable:
-		return "the actor cannot be reached now"
+		return "the actor cannot be reached now", false
 	case connect.CodeDeadlineExceeded:
-		return "the deadline passed before the actor had answered"
+		return "the deadline passed before the actor had answered", false
 	case connect.CodeCanceled:
-		return "the call was cancelled before the actor had answered"
+		return "the call was cancelled before the actor had answered", false
 	case connect.CodeResourceExhausted:
-		switch {
-		case limit == cajunv1.Limit_LIMIT_OVERLOAD && exceeded.GetOneActor():
-			return "too many calls wait for this actor"
-		case limit == cajunv1.Limit_LIMIT_OVERLOAD:
-			return "the actor's node is overloaded"
-		case limit == cajunv1.Limit_LIMIT_MEMORY:
-			return "the memory of the actor's node is full"
-		case strings.Contains(message, fullStore):
-			return "the actor's state cannot be stored now: " + fullStore
-		case strings.HasPrefix(message, HeldCalls):
-			return HeldCalls // the rest of the text is internal
-		case strings.HasPrefix(message, "node "):
-			return TooManyStreams
-		}
+		return shortageText(reason, exceeded), false
 	case connect.CodeNotFound:
-		return "there is no such service"
+		return "there is no such service", false
 	case connect.CodeFailedPrecondition:
-		return NotConfigured
+		return "the actor's node is not configured for this call", true
 	case connect.CodeUnimplemented:
-		return "the actor's node runs another version of the service, without this method"
+		return "the actor's node runs another version of the service, without this method", false
 	case connect.CodeInternal, connect.CodeUnknown, connect.CodeDataLoss:
-		return ActorFailed
+		return ActorFailed, true
 	}
-	return message
+	return "", false
+}
+
+// shortageText is fixedText for the code ResourceExhausted. Each failure whose text names a node or a store needs a case here.
+func shortageText(reason Reason, exceeded *cajunv1.ExceededLimit) string {
+	switch limit := exceeded.GetLimit(); {
+	case limit == cajunv1.Limit_LIMIT_OVERLOAD && exceeded.GetOneActor():
+		return "too many calls wait for this actor"
+	case limit == cajunv1.Limit_LIMIT_OVERLOAD:
+		return "the actor's node is overloaded"
+	case limit == cajunv1.Limit_LIMIT_MEMORY:
+		return "the memory of the actor's node is full"
+	case reason == StoreFull:
+		return "the actor's state cannot be stored now: the store is full"
+	case reason == HeldCalls:
+		return HeldCallsText
+	case reason == StreamsFull:
+		return "the actor's node already serves the maximum number of streams"
+	case reason == WatchesFull:
+		return "the node already serves the maximum number of live queries"
+	case reason == NodeBusy:
+		return "a node has too many calls of this sort now"
+	}
+	return ""
 }
 
 // AddEarlier adds the text of an earlier attempt, which may be "", to a failure that is no answer. That text can name nodes and stores, so
@@ -77,11 +78,10 @@ func (f *Failure) AddEarlier(text string) {
 		return
 	}
 
-	both := CleanText(f.Message + "; an earlier attempt has failed: " + text)
-	isShownWhole := ExceededIn(f.Details) != nil || f.Reason == NoPreview
-	isHidden := !isShownWhole && PublicText(f.Code, both, nil) == PublicText(f.Code, f.Message, nil)
-	if isHidden {
-		f.Message = both
+	fixed, _ := fixedText(f.Code, f.Reason, nil)
+	isShownWhole := fixed == "" || ExceededIn(f.Details) != nil || f.Reason == NoPreview
+	if !isShownWhole {
+		f.Message = CleanText(f.Message + "; an earlier attempt has failed: " + text)
 	}
 }
 
@@ -95,7 +95,8 @@ func isPrivate(e *connect.Error) bool {
 	case !isInternalText(status), ExceededIn(e.Details()) != nil:
 		return false
 	}
-	return PublicText(e.Code(), e.Message(), nil) != e.Message()
+	public, _ := PublicText(e)
+	return public != e.Message() // an error that has passed a gateway has this text already
 }
 
 // IsForeign reports whether e is the error of another service, which a client of Connect has received. Its code, text and details

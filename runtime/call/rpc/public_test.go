@@ -16,13 +16,13 @@ func TestEarlierAttemptIsNamedOnlyToPrograms(t *testing.T) {
 		latest  *Failure
 		isNamed bool
 	}{
-		"timeout":      {Refuse(connect.CodeDeadlineExceeded, "too late"), true},
-		"other fault":  {Refuse(connect.CodeInternal, "broken"), true},
-		"answer":       {Refuse(connect.CodeInternal, "broken").WithOutcome(guarantee.Answered), false},
-		"public text":  {Refuse(connect.CodePermissionDenied, "not for you"), false},
-		"changed text": {Refuse(connect.CodeInvalidArgument, `call key:"%sa" has another request`, GatewayKeyPrefix), false},
-		"no preview":   {Because(NoPreview, "the call has no preview"), false},
-		"limit":        {Refuse(connect.CodeResourceExhausted, "node a is full").Exceeds(cajunv1.Limit_LIMIT_MEMORY), false},
+		"timeout":     {Refuse(connect.CodeDeadlineExceeded, "too late"), true},
+		"other fault": {Refuse(connect.CodeInternal, "broken"), true},
+		"answer":      {Refuse(connect.CodeInternal, "broken").WithOutcome(guarantee.Answered), false},
+		"public text": {Refuse(connect.CodePermissionDenied, "not for you"), false},
+		"fixed text":  {Because(StreamsFull, "node a is full"), true},
+		"no preview":  {Because(NoPreview, "the call has no preview"), false},
+		"limit":       {Refuse(connect.CodeResourceExhausted, "node a is full").Exceeds(cajunv1.Limit_LIMIT_MEMORY), false},
 	} {
 		c.latest.AddEarlier(earlier)
 		if strings.Contains(c.latest.Message, earlier) != c.isNamed {

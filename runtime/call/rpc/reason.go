@@ -3,17 +3,20 @@ package rpc
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connectproto"
+	"google.golang.org/protobuf/proto"
 
+	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
 )
 
-// Reason says why a call has failed, if a part of the engine acts on that. Frames and stored replies have no field for it, because all
-// releases send the same codes. So Because sets the codes of a reason, and decodeReason finds it again where a failure enters the node.
+// Reason says why a call has failed, if the engine or a gateway acts on that. It travels in the frames between nodes, and as a detail of
+// the Go error. Stored failures have no field for it, see upgrade.go.
 type Reason uint8
 
+// Nodes send these numbers, so add a new reason directly before the local ones.
 const (
 	// NoReason is the Reason of all other failures.
 	NoReason Reason = iota
@@ -21,8 +24,6 @@ const (
 	Conflict
 	// NoPreview ends a whole preview, because it cannot be undone. It travels like a Conflict, so that no handler can ignore it.
 	NoPreview
-	// NoRoom means that another node has not run the call, for example because a poison message runs alone there.
-	NoRoom
 	// FirstInQuarantine means that a suspected poison message has got to the front of the node's quarantine, and runs at the next attempt.
 	FirstInQuarantine
 	// Hung means that the code of stored work is abandoned. Whoever stores the work counts that.
@@ -31,23 +32,41 @@ const (
 	GivenUp
 	// Deadlock means that a process was failed to break a deadlock. The processes that wait for it pass that on.
 	Deadlock
+	// StoreFull means that a store has no free space.
+	StoreFull
+	// HeldCalls means that too many calls wait for their next attempt on the caller's node.
+	HeldCalls
+	// StreamsFull means that the actor's node serves its maximum number of streams.
+	StreamsFull
+	// WatchesFull means that the reader's node serves its maximum number of watches.
+	WatchesFull
+	// NodeBusy means that a node has reached another one of its limits for concurrent work.
+	NodeBusy
+	// PassedSize, PassedMessages and PassedTimers mean that a handler has returned the error of such a limit.
+	PassedSize
+	PassedMessages
+	PassedTimers
 
-	// The other reasons do not leave their node.
+	// The local reasons do not leave their node.
 
 	// MethodMissing means that the actor's node does not have the method, but other nodes may.
 	MethodMissing
 	// CallerLeft means that the caller has stopped waiting.
 	CallerLeft
+
+	firstLocalReason = MethodMissing
 )
 
 const (
+	// reasonType is the full name of the error detail with a Reason.
+	reasonType = "cajun.link.v1.FailureReason"
 	// hungType is the full name of the error detail of Hung and GivenUp.
 	hungType = "cajun.link.v1.AbandonedAttempt"
 	// deadlockText begins the text of a Deadlock. It is stored and sent, so never reword it.
 	deadlockText = "a child process was not executed, because it is in a deadlock: "
 )
 
-// Because returns the failure for a reason that other nodes learn.
+// Because returns the failure with the code and the flags of a reason.
 func Because(r Reason, format string, args ...any) *Failure {
 	f := Refuse(connect.CodeAborted, format, args...)
 	f.Reason = r
@@ -57,9 +76,8 @@ func Because(r Reason, format string, args ...any) *Failure {
 	case NoPreview:
 		f.Code = connect.CodeFailedPrecondition
 		f.RetryTransaction = true
-	case NoRoom:
+	case StreamsFull, WatchesFull, NodeBusy:
 		f.Code = connect.CodeResourceExhausted
-		f.Retryable = true
 	case FirstInQuarantine:
 		f.Code = connect.CodeAlreadyExists
 		f.Retryable = true
@@ -77,27 +95,62 @@ func Because(r Reason, format string, args ...any) *Failure {
 	return f
 }
 
-// decodeReason undoes Because for a failure that was sent or stored.
-func decodeReason(f *Failure) Reason {
-	isRefusal := f.Outcome == guarantee.NotExecuted
-	switch {
-	case f.Code == connect.CodeFailedPrecondition && strings.HasPrefix(f.Message, deadlockText):
-		return Deadlock
-	case f.Code == connect.CodeDeadlineExceeded && f.Outcome == guarantee.NotCommitted && f.Final: // no other timeout of the engine is final
-		return GivenUp
-	case slices.ContainsFunc(f.Details, isHungDetail):
-		return Hung
-	case IsOfHandler(f.Outcome):
-	case f.Code == connect.CodeAborted: // the reply to a request to store a transaction does not carry RetryTransaction
-		return Conflict
-	case f.Code == connect.CodeFailedPrecondition && f.RetryTransaction:
-		return NoPreview
-	case f.Code == connect.CodeResourceExhausted && isRefusal:
-		return NoRoom
-	case f.Code == connect.CodeAlreadyExists && isRefusal && f.Retryable:
-		return FirstInQuarantine
+// Number returns the reason as other nodes get it. It is never 0, which stands for a frame without the field.
+func (r Reason) Number() uint32 {
+	if r >= firstLocalReason {
+		r = NoReason
+	}
+	return uint32(r) + 1
+}
+
+// reasonWithNumber undoes Number. It returns NoReason for a number that this node does not know.
+func reasonWithNumber(number uint32) Reason {
+	if number == 0 || number > uint32(firstLocalReason) {
+		return NoReason
+	}
+	return Reason(number - 1)
+}
+
+// addTo returns the error with the reason as a detail, unless that is NoReason or a local one.
+func (r Reason) addTo(e *connect.Error) *connect.Error {
+	if r == NoReason || r >= firstLocalReason {
+		return e
+	}
+	detail, err := connectproto.NewErrorDetail(&linkv1.FailureReason{Reason: r.Number()})
+	if err != nil {
+		return e
+	}
+	return e.WithDetail(detail)
+}
+
+// ReasonOf returns the reason of the failure from which an error was made. It returns NoReason in place of a local one.
+func ReasonOf(e *connect.Error) Reason {
+	for _, d := range e.Details() {
+		if !isReasonDetail(d) {
+			continue
+		}
+		if found := new(linkv1.FailureReason); proto.Unmarshal(d.Value, found) == nil {
+			return reasonWithNumber(found.GetReason())
+		}
 	}
 	return NoReason
+}
+
+// WithoutReason returns the details without the one that ReasonOf reads.
+func WithoutReason(details []*connect.ErrorDetail) []*connect.ErrorDetail {
+	return slices.DeleteFunc(slices.Clone(details), isReasonDetail)
+}
+
+func isReasonDetail(d *connect.ErrorDetail) bool { return d != nil && d.Type == reasonType }
+
+// isPassedOn reports whether the reason also holds for a handler that returns the error of a call with it.
+func (r Reason) isPassedOn() bool {
+	return r == Deadlock || r == PassedSize || r == PassedMessages || r == PassedTimers
+}
+
+// IsShortOfRoom reports whether a node has too much concurrent work, so that a later attempt may succeed.
+func (r Reason) IsShortOfRoom() bool {
+	return r == HeldCalls || r == StreamsFull || r == WatchesFull || r == NodeBusy
 }
 
 func isHungDetail(d *connect.ErrorDetail) bool { return d != nil && d.Type == hungType }

@@ -17,6 +17,7 @@ func FillFailure(to *link.Response, f *Failure) {
 	to.Code = uint32(f.Code)
 	to.Message = f.Message
 	to.Outcome = f.Outcome
+	to.Reason = f.Reason.Number()
 	to.Retryable = f.Retryable
 	to.Final = f.Final
 	to.InternalText = f.InternalText
@@ -42,7 +43,11 @@ func decodeFailure(r *link.Response, retriesTransaction bool) *Failure {
 		copied := *r.Redirect
 		f.Redirect = &copied
 	}
-	f.Reason = decodeReason(f)
+
+	f.Reason = reasonWithNumber(r.Reason)
+	if r.Reason == 0 {
+		upgradeSent(f)
+	}
 	return f
 }
 

@@ -75,7 +75,7 @@ func (f *Failure) addDetails(details []*connect.ErrorDetail) {
 	size := 0
 	left := 0
 	for _, d := range details {
-		if d == nil || d.Type == statusType || d.Type == limitType || d.Type == hungType {
+		if d == nil || d.Type == statusType || d.Type == limitType || d.Type == hungType || d.Type == reasonType {
 			continue
 		}
 		bytes := len(d.Type) + len(d.Value)
