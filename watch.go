@@ -8,7 +8,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/flat"
+	"github.com/cajun-go/cajun/internal/protocopy"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
@@ -42,7 +42,7 @@ func Watch[Req, Res proto.Message](ctx context.Context, method func(context.Cont
 //
 //go:noinline // see "Compile time" in docs/architecture.md
 func follow(ctx context.Context, read dispatch.Read, refusal error) iter.Seq2[proto.Message, error] {
-	read.Request = flat.Clone(read.Request) // the caller may change it before the loop
+	read.Request = protocopy.Clone(read.Request) // the caller may change it before the loop
 	return func(yield func(proto.Message, error) bool) {
 		var reader *dispatch.Reader
 		err := refusal
@@ -58,7 +58,7 @@ func follow(ctx context.Context, read dispatch.Read, refusal error) iter.Seq2[pr
 			u := reader.Next(ctx)
 			reply := u.Reply
 			if reply != nil && !read.Method.Options.Immutable {
-				reply = read.Method.ReplyCodec.Clone(reply) // other readers have the same update
+				reply = read.Method.ReplyCopier.Clone(reply) // other readers have the same update
 			}
 			if !yield(reply, u.Err) || u.IsLast {
 				return
@@ -99,7 +99,7 @@ func (t *Topic[E]) Publish(ctx context.Context, event E) error {
 		return rpc.NewError(connect.CodeInvalidArgument, guarantee.NotExecuted,
 			"the event to publish is nil: publish an empty message instead")
 	}
-	return actor.AfterCommit(ctx, t.subscribers.Announce(flat.Clone(event)))
+	return actor.AfterCommit(ctx, t.subscribers.Announce(protocopy.Clone(event)))
 }
 
 func (t *Topic[E]) limit() int {
@@ -116,7 +116,7 @@ func (t *Topic[E]) limit() int {
 func (t *Topic[E]) Subscribe(ctx context.Context, first ...E) iter.Seq2[E, error] {
 	var queue []proto.Message
 	for _, e := range first {
-		queue = append(queue, flat.Clone(e))
+		queue = append(queue, protocopy.Clone(e))
 	}
 	s := t.subscribers.Subscribe(ctx, queue, t.limit())
 	stop := context.AfterFunc(ctx, s.Close)

@@ -14,7 +14,7 @@ import (
 	"github.com/cajun-go/cajun"
 	watchv1 "github.com/cajun-go/cajun/gen/cajun/watch/v1"
 	"github.com/cajun-go/cajun/internal/budget"
-	"github.com/cajun-go/cajun/internal/flat"
+	"github.com/cajun-go/cajun/internal/protocopy"
 	"github.com/cajun-go/cajun/internal/schema"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/runtime/dispatch"
@@ -246,7 +246,7 @@ func (w *watch) passResult(ctx context.Context, result *dispatch.Update) (u *upd
 		case result.Err != nil:
 			return publicError(result.Err)
 		case w.stream.isIntercepted():
-			return stream.Send(flat.Clone(result.Reply))
+			return stream.Send(protocopy.Clone(result.Reply))
 		}
 		return nil
 	})

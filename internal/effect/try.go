@@ -16,7 +16,7 @@ import (
 	effectv1 "github.com/cajun-go/cajun/gen/cajun/effect/v1"
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/flat"
+	"github.com/cajun-go/cajun/internal/protocopy"
 	"github.com/cajun-go/cajun/internal/schema"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -156,7 +156,7 @@ func (t *trial) call(ctx context.Context) error {
 	if t.isRemembered() {
 		ctx = dispatch.WithIdempotencyKey(ctx, "approved:"+t.attempts.name)
 	}
-	reply, err := t.Method.Call(ctx, t.attempts.Runner, t.Key, flat.Clone(t.Request))
+	reply, err := t.Method.Call(ctx, t.attempts.Runner, t.Key, protocopy.Clone(t.Request))
 	t.result = TryResult{Reply: reply.Message}
 	if rpc.OutcomeOf(err) == guarantee.Kept {
 		return rpc.Keep(err) // the transaction stands for this one call

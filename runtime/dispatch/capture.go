@@ -151,7 +151,7 @@ func take(ctx context.Context, p Pid, spec *rpc.Method, req proto.Message, task 
 	if isFirst && (r.methodValue == 0 || isListed(spec.Kind, r.methodValue) || isCalledDirectly()) {
 		r.first = captured{pid: p, spec: spec, req: req}
 		if spec.OneWay {
-			r.first.asSent = spec.RequestCodec.Clone(req)
+			r.first.asSent = spec.RequestCopier.Clone(req)
 			r.first.headers = callOptionsFrom(ctx).headers
 			return errCaptured
 		}

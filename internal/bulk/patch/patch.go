@@ -12,7 +12,7 @@ import (
 	"google.golang.org/protobuf/types/dynamicpb"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/flat"
+	"github.com/cajun-go/cajun/internal/protocopy"
 	"github.com/cajun-go/cajun/internal/spec/column"
 )
 
@@ -109,7 +109,7 @@ func (p *Patch) Apply(stored []byte, exists bool, row *statev1.ImportedRow) (aft
 	if err != nil {
 		return nil, 0, err
 	}
-	m := flat.Clone(before.Interface()).ProtoReflect()
+	m := protocopy.Clone(before.Interface()).ProtoReflect()
 	for _, path := range p.paths {
 		if err := p.write(m, values, path); err != nil {
 			return nil, 0, err
@@ -181,7 +181,7 @@ func hasHidden(m protoreflect.Message) bool {
 
 // visible returns a copy of a message without what a file cannot have.
 func visible(m protoreflect.Message, withHidden bool) protoreflect.Message {
-	m = flat.Clone(m.Interface()).ProtoReflect()
+	m = protocopy.Clone(m.Interface()).ProtoReflect()
 	if !withHidden {
 		column.Hide(m, protoregistry.GlobalTypes)
 	}

@@ -154,7 +154,7 @@ func (r *request) encode(c *rpc.Call, now mono.Time) *rpc.Failure {
 		frame.StreamTimeout = max(1, time.Until(r.events.Deadline()))
 	}
 
-	payload, err := c.Method.RequestCodec.Append(proto.MarshalOptions{}, append(r.buffer[:0], c.Payload...), c.Request)
+	payload, err := proto.MarshalOptions{}.MarshalAppend(append(r.buffer[:0], c.Payload...), c.Request)
 	if err != nil {
 		return rpc.UnencodableRequest(c.Method, err)
 	}

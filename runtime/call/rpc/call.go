@@ -119,7 +119,7 @@ func (c *Call) BindKey() *Failure {
 	m := c.Request.ProtoReflect()
 	field := m.Descriptor().Fields().ByNumber(c.Method.Options.KeyField)
 	if field.Cardinality() == protoreflect.Required && !m.Has(field) {
-		c.Request = c.Method.RequestCodec.Clone(c.Request) // the caller owns the request
+		c.Request = c.Method.RequestCopier.Clone(c.Request) // the caller owns the request
 		FillKeyField(c.Method, c.Key, c.Request)
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/flat"
+	"github.com/cajun-go/cajun/internal/protocopy"
 	"github.com/cajun-go/cajun/internal/spec/queuespec"
 	"github.com/cajun-go/cajun/state"
 )
@@ -140,8 +140,8 @@ type Method struct {
 	// Request and Reply return the types of the messages. For a stream, Reply returns the type of the
 	// events. Reply is nil for one-way methods.
 	Request, Reply func() protoreflect.MessageType
-	// RequestCodec and ReplyCodec speed up the work on these messages. They may be nil, or those of other types.
-	RequestCodec, ReplyCodec *flat.Codec
+	// RequestCopier and ReplyCopier copy these messages for local calls. They may be nil, or those of other types.
+	RequestCopier, ReplyCopier *protocopy.Copier
 	// RawKey is the request field with the actor's key if requests are only known in encoded form.
 	// KeyField is 0 then.
 	RawKey protoreflect.FieldDescriptor
@@ -198,7 +198,7 @@ func (s *Method) Path() string { return s.Kind.Name + "/" + s.Name }
 // NewMethod describes a method with one reply. request and reply return the types of the messages.
 func NewMethod(kind *Kind, name string, opts MethodOptions, request, reply func() protoreflect.MessageType) *Method {
 	m := &Method{Kind: kind, Name: name, Aliases: kind.aliasesOf(name), Options: opts, Request: request, Reply: reply,
-		RequestCodec: flat.NewCodec(request), ReplyCodec: flat.NewCodec(reply)}
+		RequestCopier: protocopy.For(request), ReplyCopier: protocopy.For(reply)}
 	if opts.Process {
 		m.Start = NewOneWay(kind, name, opts, request)
 	}
@@ -208,7 +208,7 @@ func NewMethod(kind *Kind, name string, opts MethodOptions, request, reply func(
 // NewOneWay describes a method without a reply.
 func NewOneWay(kind *Kind, name string, opts MethodOptions, request func() protoreflect.MessageType) *Method {
 	return &Method{Kind: kind, Name: name, Aliases: kind.aliasesOf(name), Options: opts, OneWay: true, Request: request,
-		RequestCodec: flat.NewCodec(request)}
+		RequestCopier: protocopy.For(request)}
 }
 
 // NewStream describes a method that replies with a stream of events.

@@ -41,14 +41,12 @@ func (r *Result) Decode(m *Method) {
 		return // the method has no single reply
 	}
 
-	var reply proto.Message
-	var err error
+	reply := m.Reply().New().Interface()
+	decode := proto.Unmarshal
 	if r.Replayed {
-		reply = m.Reply().New().Interface()
-		err = DecodeStored(r.Payload, reply)
-	} else {
-		reply, err = m.ReplyCodec.Decode(m.Reply(), r.Payload)
+		decode = DecodeStored
 	}
+	err := decode(r.Payload, reply)
 	if err != nil {
 		r.Fail = UnreadableReply(err)
 		return

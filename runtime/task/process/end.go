@@ -60,7 +60,7 @@ func (r *Run) Continue(req proto.Message) error {
 	if want := spec.Request().Descriptor().FullName(); req == nil || !req.ProtoReflect().IsValid() || req.ProtoReflect().Descriptor().FullName() != want {
 		return Mistake("Continue has got %T: give it a %s that is not nil", req, want)
 	}
-	req = spec.RequestCodec.Clone(req)
+	req = spec.RequestCopier.Clone(req)
 	rpc.FillKeyField(spec, r.Process.Key, req)
 	encoded, err := proto.MarshalOptions{Deterministic: true}.Marshal(req)
 	if err != nil {

@@ -44,7 +44,7 @@ const basics = "basics"
 var groups = []group{
 	{basics, []string{"proto", "gen", "guarantee", "member", "internal/spec",
 		"internal/admin/errorsort", "internal/admin/homeclient", "internal/admin/processview", "internal/bulk/patch",
-		"internal/budget", "internal/digest", "internal/ended", "internal/flat", "internal/goroutineid", "internal/goroutines", "internal/hosts",
+		"internal/budget", "internal/digest", "internal/ended", "internal/protocopy", "internal/goroutineid", "internal/goroutines", "internal/hosts",
 		"internal/inflight", "internal/input", "internal/invariant", "internal/mono", "internal/nanos", "internal/protocol", "internal/readonly",
 		"internal/seam", "internal/seldom", "internal/servertls", "internal/sessionid", "internal/sleep", "internal/sorted", "internal/stall"}, nil},
 	{"test basics", []string{"internal/test/support/bubble", "internal/test/support/seed", "internal/test/support/thorough", "internal/test/support/pgserver", "internal/testserver"}, nil},

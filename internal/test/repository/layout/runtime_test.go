@@ -29,10 +29,6 @@ var reachIntoGo = map[string][]string{
 	// Each change of a state is searched for memory in two places. Reflection would take longer than the encoding.
 	"runtime/actor/sharing/sharing.go": {memory},
 
-	// Each call measures and copies its messages. Package proto takes more than twice as long for a small one.
-	"internal/flat/flat.go":   {memory},
-	"internal/flat/layout.go": {memory},
-
 	// A stream shares the encoding of a topic's events only if its iterator is the subscription itself, and Go does not compare functions.
 	"runtime/call/stream/encoding.go": {memory},
 

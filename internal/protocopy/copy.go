@@ -1,22 +1,31 @@
-package flat
+// Package protocopy copies messages for local calls. A copy is what another node would decode, so a call has the same result on each node.
+package protocopy
 
 import (
+	"sync"
+
 	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 )
 
-// Clone is Codec.Clone for a message of any type.
+// A Copier knows whether the messages of one type need an encoding to be copied or checked. It encodes those of other types, and so does a nil
+// Copier. It is safe for concurrent use.
+type Copier struct{ traits func() traits }
+
+// For returns the Copier for a type. It calls typeOf at its first use, so it can run during the initialization of packages.
+func For(typeOf func() protoreflect.MessageType) *Copier {
+	return &Copier{sync.OnceValue(func() traits { return traitsOf(typeOf()) })}
+}
+
+// Clone is Copier.Clone for a message of any type.
 func Clone[M proto.Message](m M) M {
-	var none *Codec
+	var none *Copier
 	clone, _ := none.Clone(m).(M)
 	return clone
 }
 
 // Clone is proto.Clone, except that it keeps -0.0, as an encoding does. proto.Clone turns that into 0.0 in a field without presence.
-func (c *Codec) Clone(m proto.Message) proto.Message {
-	if l, p := c.open(m); p != nil {
-		return l.clone(p)
-	}
+func (c *Copier) Clone(m proto.Message) proto.Message {
 	if !c.traitsFor(m).mayLoseSign {
 		return proto.Clone(m)
 	}
@@ -29,10 +38,7 @@ func (c *Codec) Clone(m proto.Message) proto.Message {
 }
 
 // Copy is Check and Clone.
-func (c *Codec) Copy(m proto.Message) (proto.Message, error) {
-	if l, p := c.open(m); p != nil && l.hasValidText(p) {
-		return l.clone(p), nil
-	}
+func (c *Copier) Copy(m proto.Message) (proto.Message, error) {
 	if t := c.traitsFor(m); t.mayBeInvalid || t.mayLoseSign {
 		return recode(m)
 	}
@@ -40,7 +46,7 @@ func (c *Codec) Copy(m proto.Message) (proto.Message, error) {
 }
 
 // Check returns the error of proto.Marshal, which refuses text that is not UTF-8, and missing required fields.
-func (c *Codec) Check(m proto.Message) error {
+func (c *Copier) Check(m proto.Message) error {
 	if !c.MayBeInvalid(m) {
 		return nil
 	}
@@ -49,10 +55,7 @@ func (c *Codec) Check(m proto.Message) error {
 }
 
 // MayBeInvalid reports whether Check has to encode a message.
-func (c *Codec) MayBeInvalid(m proto.Message) bool {
-	if l, p := c.open(m); p != nil {
-		return !l.hasValidText(p)
-	}
+func (c *Copier) MayBeInvalid(m proto.Message) bool {
 	return c.traitsFor(m).mayBeInvalid
 }
 
@@ -71,15 +74,15 @@ type traits struct {
 	mayBeInvalid, mayLoseSign bool
 }
 
-// traitsFor returns the traits of a message, which open has seen. It assumes the worst for other types than that of the Codec.
-func (c *Codec) traitsFor(m proto.Message) traits {
+// traitsFor returns the traits of a message. It assumes the worst for other types than that of the Copier.
+func (c *Copier) traitsFor(m proto.Message) traits {
 	switch {
 	case m == nil || !m.ProtoReflect().IsValid():
 		return traits{}
-	case c == nil || m.ProtoReflect().Type() != c.traits.typ:
+	case c == nil || m.ProtoReflect().Type() != c.traits().typ:
 		return traits{mayBeInvalid: true, mayLoseSign: true}
 	}
-	return c.traits
+	return c.traits()
 }
 
 func traitsOf(typ protoreflect.MessageType) traits {
