@@ -178,7 +178,7 @@ func (a *activation) runInline(c *call) (answered bool) {
 		a.shard.leave()
 	}()
 
-	waits := c.runCall(nil)
+	waits := c.runCall()
 	return !waits
 }
 
