@@ -267,11 +267,15 @@ func describeWork(b *strings.Builder, a wholeActor) {
 // task describes the call and the failed attempts of a stored task.
 func task(t *statev1.StoredTask) string {
 	m, r := t.GetMessage(), t.GetRetry()
+	next := r.GetRetryNanos()
+	if t.GetIsPaused() { // as the descriptions of the releases show a pause
+		next = journal.UntilResumed
+	}
 	return fmt.Sprintf("to %s/%s.%s(%s), level %d, hops %d, task %d, headers %v, timer %q %d %d, limits %d %d %d %d, "+
 		"attempts %d, next %s, maybe executed %t, first %t, held %t, reason %q",
 		m.GetKind(), m.GetKey(), m.GetMethod(), text(withoutGuard(m.GetPayload()), new(keepv1.AddRequest)), m.GetLevel(), m.GetHops(),
 		m.GetTask(), m.GetHeaders(), m.GetTimer(), m.GetDueNanos(), m.GetEveryNanos(), m.GetMaxAttempts(),
-		m.GetTimeoutNanos(), m.GetInitialBackoffNanos(), m.GetMaxBackoffNanos(), r.GetAttempts(), moment(r.GetRetryNanos()),
+		m.GetTimeoutNanos(), m.GetInitialBackoffNanos(), m.GetMaxBackoffNanos(), r.GetAttempts(), moment(next),
 		r.GetMaybe(), r.GetFirstNanos() != 0, r.GetHeldNanos() != 0, r.GetReason())
 }
 
