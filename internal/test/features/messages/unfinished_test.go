@@ -15,6 +15,7 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/queues"
+	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -31,6 +32,7 @@ func withUnfinishedTurn(t *testing.T, method string, job2 func(context.Context, 
 			for i, c := range commits {
 				if c.Actor.Shard.Kind == queuesv1cajun.WorkerKind && isKilled.CompareAndSwap(true, false) {
 					commits[i].Put = append(slices.Clip(c.Put), state.Row{Name: "n/", Value: harness.Must(proto.Marshal(turn))})
+					commits[i].Agenda = &state.Agenda{Due: journal.AtOnce}
 				}
 			}
 			return next(ctx, commits)
@@ -61,14 +63,14 @@ func TestUnfinishedTurnHangs(t *testing.T) {
 	var hasHung atomic.Bool
 	hangOnce := func(context.Context, queues.Run) error {
 		if !hasHung.Swap(true) {
-			<-time.After(5 * time.Minute)
+			<-time.After(15 * time.Minute)
 		}
 		return nil
 	}
 	withUnfinishedTurn(t, "Plain", hangOnce, func(w workers) {
-		harness.Pass(3 * time.Minute)
+		harness.Pass(10 * time.Minute)
 		w.wantDone(1, 2)
-		harness.Pass(3 * time.Minute)
+		harness.Pass(10 * time.Minute)
 		w.wantDone(1, 2)
 	})
 }
