@@ -39,9 +39,18 @@ type featureSet struct {
 func (k *Hosted) addFeatures(state protoreflect.MessageType) {
 	k.recorder = history.NewRecorder(state, k.collections)
 	queuesOf := func(a feature.Actor) *queue.Queues { return (*durable)(a.(*locked)).queues() }
-	k.jobs = []feature.Job{rows.RemoveValues(), rows.Upkeep(k.collections), keys.Sweep(), archive.AddProcesses(), archive.ForgetProcesses(),
-		notices.Send(func(a feature.Actor) notices.Replied { return a.(*locked).activation.replied }), queue.Refill(queuesOf), k.queues.Upkeep(),
-		timers.ReadRest()}
+	k.jobs = []feature.Job{
+		queue.Unpack(),
+		rows.RemoveValues(),
+		rows.Upkeep(k.collections),
+		keys.Sweep(),
+		archive.AddProcesses(),
+		archive.ForgetProcesses(),
+		notices.Send(func(a feature.Actor) notices.Replied { return a.(*locked).activation.replied }),
+		queue.Refill(queuesOf),
+		k.queues.Upkeep(),
+		timers.ReadRest(),
+	}
 	k.requests = make(feature.Requests)
 	for _, some := range []feature.Requests{timers.Requests(), archive.Requests(k.recorder.IsOn()), queue.Requests(queuesOf),
 		notices.Requests(archive.FetchForAnswer, putForFeature), k.recorder.Requests(), waitgraph.Requests()} {

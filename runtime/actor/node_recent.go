@@ -122,7 +122,6 @@ func (h *recentCalls) add(id state.Shard, r *record, began mono.Time, fail *rpc.
 	r.shard = id.Number
 	r.began = began.Sub(h.started)
 	if fail != nil {
-		r.code = fail.Code
 		r.text = strings.Clone(rpc.CutText(fail.Message, maxPastError))
 		past := h.pastCall(id, r)
 		h.failures.add(&past, maxFailures)

@@ -319,8 +319,8 @@ func (t *Turn) limitsWith(s *Scope, called state.Actor) (state.Limits, *rpc.Fail
 
 // mustNotSee implements scopeOwner. A timeout of another actor does not count as a failed attempt of a message's handler.
 func (t *Turn) mustNotSee(fail *rpc.Failure) bool {
-	if unfinishedOf(t.call.work).waitsFor(fail) {
-		return true
+	if t.call.rules.hasEarlierEffects { // the handler would take the failure for an answer, although other calls had their effect
+		return fail.IsTransient()
 	}
 	return t.call.rules.retriesFailure && fail.IsTransient() && t.interruption() != nil
 }

@@ -266,7 +266,7 @@ func (t *Turn) openScope(e *effects) *rpc.Failure {
 	s.setCallers(nil, d)
 	s.place = transaction.RootPlace(root.turns)
 	s.storer.isAllowed = root.view.IsEmpty() && t.call.allowsStorer()
-	s.isSequential = unfinishedOf(t.call.work) != nil // Turn.EarlierResult counts the calls in their order
+	s.isSequential = t.call.rules.hasEarlierEffects // Turn.EarlierResult counts the calls in their order
 
 	t.call.activation.shard.node.transactions.Open(root.ID, s)
 	e.scope.Store(s)

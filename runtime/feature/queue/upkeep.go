@@ -27,6 +27,19 @@ func Refill(of func(feature.Actor) *Queues) feature.Job {
 		Step: func(a feature.Actor) error { return of(a).refillAll() }}
 }
 
+// Unpack returns the job that gives packed processes rows of their own when one of them is old. See pack.go in package journal.
+func Unpack() feature.Job {
+	return feature.Job{Name: "unpacking of processes", Sort: feature.Urgent,
+		Due: func(j *journal.Actor) feature.Due {
+			at := j.UnpackDue()
+			return feature.Due{From: at, Latest: at}
+		},
+		Step: func(a feature.Actor) error {
+			a.Submit(journal.Write{Cause: journal.ByUpkeep, Unpacks: true})
+			return nil
+		}}
+}
+
 // Upkeep returns the job for the work on queues that needs no read.
 func (k *Kind) Upkeep() feature.Job {
 	return feature.Job{Name: "upkeep of queues", Sort: feature.Urgent,
