@@ -43,11 +43,14 @@ func TestErrorsOfOtherServices(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		o, _ := socketOffice(t)
 		otherGateway, _ := errors.AsType[*connect.Error](rpc.NewError(connect.CodeNotFound, guarantee.Answered, "secret"))
+		// Another release may word this differently.
+		otherOutage, _ := errors.AsType[*connect.Error](rpc.NewError(connect.CodeUnavailable, guarantee.NotExecuted, "secret"))
 		failures := map[string]error{
 			"unchanged": billingError(connect.CodeUnauthenticated),
 			"wrapped":   fmt.Errorf("cannot charge: %w", billingError(connect.CodeResourceExhausted)),
 			"joined":    errors.Join(io.EOF, billingError(connect.CodeUnavailable), connect.NewError(connect.CodeAborted, "no")),
 			"gateway":   otherGateway.WithRemote(),
+			"outage":    otherOutage.WithRemote(),
 		}
 		for script, failure := range failures {
 			o.on(script, func(context.Context) error { return failure })

@@ -95,8 +95,19 @@ func isPrivate(e *connect.Error) bool {
 	case !isInternalText(status), ExceededIn(e.Details()) != nil:
 		return false
 	}
-	public, _ := PublicText(e)
-	return public != e.Message() // an error that has passed a gateway has this text already
+
+	// A gateway removes the reason together with the private text.
+	hasPassedGateway := e.IsRemote() && !hasReason(e)
+	fixed, _ := fixedText(e.Code(), ReasonOf(e), nil)
+	return fixed != "" && !hasPassedGateway
+}
+
+// markPrivate returns a copy of a private error that is marked as remote, and stays private.
+func markPrivate(e *connect.Error) *connect.Error {
+	if !hasReason(e) {
+		e = NoReason.withDetail(e)
+	}
+	return e.WithRemote()
 }
 
 // IsForeign reports whether e is the error of another service, which a client of Connect has received. Its code, text and details
@@ -130,9 +141,9 @@ func ForProgram(err error) error {
 	case e == nil, e.IsRemote(), !isPrivate(e):
 		return err
 	case err == error(e):
-		return e.WithRemote()
+		return markPrivate(e)
 	}
-	return &markedError{err, e.WithRemote()}
+	return &markedError{err, markPrivate(e)}
 }
 
 // markedError is an error around a private one, for example from an interceptor.

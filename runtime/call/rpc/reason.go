@@ -116,6 +116,10 @@ func (r Reason) addTo(e *connect.Error) *connect.Error {
 	if r == NoReason || r >= firstLocalReason {
 		return e
 	}
+	return r.withDetail(e)
+}
+
+func (r Reason) withDetail(e *connect.Error) *connect.Error {
 	detail, err := connectproto.NewErrorDetail(&linkv1.FailureReason{Reason: r.Number()})
 	if err != nil {
 		return e
@@ -140,6 +144,8 @@ func ReasonOf(e *connect.Error) Reason {
 func WithoutReason(details []*connect.ErrorDetail) []*connect.ErrorDetail {
 	return slices.DeleteFunc(slices.Clone(details), isReasonDetail)
 }
+
+func hasReason(e *connect.Error) bool { return slices.ContainsFunc(e.Details(), isReasonDetail) }
 
 func isReasonDetail(d *connect.ErrorDetail) bool { return d != nil && d.Type == reasonType }
 

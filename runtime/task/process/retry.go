@@ -66,7 +66,9 @@ func retriesOf(row *statev1.StoredTask, steps map[string]*statev1.Step) retries 
 	t := retries{Plans: plansOf(row, steps), retried: row.GetRetriedNanos()}
 	for name, s := range steps {
 		// The process may still repeat the plan of a step that is cancelled.
-		isRepeated := s.GetRetry() != nil && s.GetRetry().GetFailedNanos() > row.GetRestartedNanos() && s.GetRetry().GetState().GetReason() == row.GetRetry().GetReason()
+		plan := s.GetRetry()
+		isCurrent := plan != nil && plan.GetFailedNanos() > row.GetRestartedNanos()
+		isRepeated := isCurrent && row.GetRetry().GetAttempts() > 0 && plan.GetState().GetFirstNanos() == row.GetRetry().GetFirstNanos()
 		if len(t.counted) < 2 && (t.Plans[name] != nil || (isRepeated && IsCancelled(s, row, in(steps)))) {
 			t.counted = append(t.counted, name)
 		}
