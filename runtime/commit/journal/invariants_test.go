@@ -20,8 +20,8 @@ func TestMethodsAssertLock(t *testing.T) {
 		t.Skip("this build has no assertions")
 	}
 	// These use only what never changes after the load.
-	needNoLock := []string{"Actor", "AssertLoadedUnder", "Failure", "FetchProcess", "Fits", "GuardWith", "HasArchivedCompensations", "IsForgotten",
-		"Number", "OwnerOfReply", "ReadArchivePage", "ReadArchived", "ReadArchivedProcesses", "ReadPast", "ReadRows", "ReadTimers"}
+	needNoLock := []string{"Actor", "AssertLoadedUnder", "ClusterVersion", "Failure", "FetchProcess", "Fits", "GuardWith", "HasArchivedCompensations",
+		"IsForgotten", "Number", "OwnerOfReply", "ReadArchivePage", "ReadArchived", "ReadArchivedProcesses", "ReadPast", "ReadRows", "ReadTimers"}
 	// These exist only in tests.
 	needNoLock = append(needNoLock, "ExpireAfter", "IsSmall", "KeepPast", "Ticks", "WakeFor")
 
