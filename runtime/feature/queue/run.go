@@ -55,12 +55,18 @@ func New(a feature.Actor, s Starter, k *Kind, statuses *Statuses, ownership *Own
 // Next returns the next element that is due. The queues take turns with each other, and with the actor's other tasks if one of these is
 // due. Without an element, next is the time of one, or 0.
 func (qs *Queues) Next(now int64, isOtherDue bool) (number uint64, row *statev1.StoredTask, next int64) {
-	if !qs.wasLatest || !isOtherDue {
-		number, row, next = qs.next(now)
+	if qs.wasLatest && isOtherDue {
+		return 0, nil, 0
 	}
-	qs.wasLatest = row != nil
+	number, row, next = qs.next(now)
+	if row == nil {
+		qs.wasLatest = false
+	}
 	return number, row, next
 }
+
+// PassTurn is called when an element or another task of the actor begins.
+func (qs *Queues) PassTurn(isElement bool) { qs.wasLatest = isElement }
 
 func (qs *Queues) next(now int64) (_ uint64, _ *statev1.StoredTask, next int64) {
 	j := qs.actor.Journal()

@@ -11,8 +11,19 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/programs/queues"
 )
 
-// TestBacklogStarvesNoTimer sends messages slightly faster than the actor handles them.
+// TestBacklogStarvesNoTimer sends messages slightly faster than the actor handles them. With one place, each task waits for its admission.
 func TestBacklogStarvesNoTimer(t *testing.T) {
+	backlogs := map[string]func(workers) jobMethod{
+		"inbox": func(w workers) jobMethod { return w.worker.Plain },
+		"queue": func(w workers) jobMethod { return w.worker.Loose },
+	}
+	for name, methodOf := range backlogs {
+		t.Run(name, func(t *testing.T) { testTimerBesideBacklog(t, methodOf) })
+		t.Run(name+" with one place", func(t *testing.T) { testTimerBesideBacklog(t, methodOf, cajun.WithMaxRunning(1)) })
+	}
+}
+
+func testTimerBesideBacklog(t *testing.T, methodOf func(workers) jobMethod, opts ...cajun.Option) {
 	withWorkers(t, func(w workers) {
 		const ofTimer, ofSender = 0, 1
 		var ticks atomic.Int64
@@ -34,7 +45,7 @@ func TestBacklogStarvesNoTimer(t *testing.T) {
 		for range 4 {
 			senders.Go(func() {
 				for time.Now().Before(end) {
-					if err := w.worker.Plain(w.Context(), job(ofSender)); err != nil {
+					if err := methodOf(w)(w.Context(), job(ofSender)); err != nil {
 						w.Error(err)
 					}
 					<-time.After(170 * time.Millisecond)
@@ -45,5 +56,5 @@ func TestBacklogStarvesNoTimer(t *testing.T) {
 		if n := ticks.Load(); n < 10 {
 			w.Errorf("a timer of one second has fired %d times in 20 s", n)
 		}
-	})
+	}, opts...)
 }
