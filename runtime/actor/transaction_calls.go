@@ -201,7 +201,7 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 			return undoneCall(o, refused)
 		}
 	}
-	// A stored reply can have this outcome, too: an earlier release replays one that is Kept like that.
+	// A stored reply can have this outcome, too.
 	if fail.Outcome == guarantee.MaybeExecuted && !fail.IsAnswer() {
 		undone := *fail // the transaction does not contain the changes of a call without an answer
 		undone.Outcome = guarantee.NotCommitted

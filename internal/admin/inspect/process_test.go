@@ -15,18 +15,6 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// TestResultsOfOtherVersionsAreWithheld has the reply of an owner that shows the results of all steps.
-func TestResultsOfOtherVersionsAreWithheld(t *testing.T) {
-	for number := range adminv1.ProcessStep_Type_name {
-		s := &adminv1.ProcessStep{Type: adminv1.ProcessStep_Type(number), Result: &adminv1.ProcessValue{Json: "4711", Size: 4}}
-		withholdResults([]*adminv1.ProcessStep{s})
-		isShown := s.GetType() == adminv1.ProcessStep_TYPE_CALL || s.GetType() == adminv1.ProcessStep_TYPE_MARK
-		if (s.GetResult().GetJson() != "") != isShown || s.GetResult().GetSize() != 4 {
-			t.Errorf("the step is %v", s)
-		}
-	}
-}
-
 func TestLongValueIsCut(t *testing.T) {
 	if v := shownValue([]byte(`"`+strings.Repeat("ä", processview.MaxValueText)+`"`), 0); !v.GetIsCut() || len(v.GetJson()) != processview.MaxValueText-1 {
 		t.Errorf("a long value has %d bytes", len(v.GetJson()))

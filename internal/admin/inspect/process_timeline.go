@@ -28,9 +28,6 @@ func (c Processes) GetProcess(ctx context.Context, r *adminv1.GetProcessRequest)
 	if fail := c.askForProcess(ctx, r, reply); fail != nil {
 		return nil, fail.Err()
 	}
-	if !processview.SeesHidden(ctx) || reply.GetProcess().GetEnded() != nil {
-		withholdResults(reply.GetProcess().GetSteps()) // an owner of another version may have sent them
-	}
 	reply.Process.Kind, reply.Process.Key = r.GetKind(), r.GetKey()
 	return reply, nil
 }
@@ -38,10 +35,7 @@ func (c Processes) GetProcess(ctx context.Context, r *adminv1.GetProcessRequest)
 // askForProcess asks the owner of the actor for as much as the operator may see.
 func (c Processes) askForProcess(ctx context.Context, r *adminv1.GetProcessRequest, reply *adminv1.GetProcessResponse) *rpc.Failure {
 	if processview.SeesHidden(ctx) {
-		fail := c.askOwner(ctx, r.GetKind(), r.GetKey(), &adminv1.GetProcessWithResults{Request: r}, reply)
-		if fail == nil || fail.Code != connect.CodeUnimplemented { // an owner of another version may not know this request
-			return fail
-		}
+		return c.askOwner(ctx, r.GetKind(), r.GetKey(), &adminv1.GetProcessWithResults{Request: r}, reply)
 	}
 	return c.askOwner(ctx, r.GetKind(), r.GetKey(), r, reply)
 }

@@ -63,16 +63,6 @@ func isMessage(s *statev1.Step) bool {
 	return slices.ContainsFunc(s.GetResultMessages(), func(m *statev1.ResultMessage) bool { return m.GetPath() == 0 })
 }
 
-// withholdResults leaves only the sizes of the results that can be hidden values.
-func withholdResults(steps []*adminv1.ProcessStep) {
-	for _, s := range steps {
-		isHarmless := s.GetType() == adminv1.ProcessStep_TYPE_CALL || s.GetType() == adminv1.ProcessStep_TYPE_MARK
-		if !isHarmless && s.GetResult().GetJson() != "" {
-			s.Result = &adminv1.ProcessValue{Size: s.GetResult().GetSize()}
-		}
-	}
-}
-
 // ended returns the request of a process that has ended, or nil, and gives its steps their results.
 func (v *processValues) ended(ctx context.Context, of state.Actor, row *statev1.StoredTask, steps []*adminv1.ProcessStep) *adminv1.ProcessValue {
 	kept := row.GetPast().GetValues()
