@@ -8,7 +8,6 @@ import (
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/mono"
 	"github.com/cajun-go/cajun/internal/sleep"
-	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
@@ -50,40 +49,17 @@ type inlinePolicy struct {
 }
 
 // mayRunInline reports whether the caller could run the turn of a local call, if the actor is idle.
-func (s *Shard) mayRunInline(o *rpc.Call, c *call) bool {
-	if o.Transaction != nil {
-		return o.SharesDeadline && c.joinsLocally()
-	}
-
+func (s *Shard) mayRunInline(o *rpc.Call) bool {
 	// The program limits the time of a call with its context, with the method's option timeout, or with a shorter timeout of the node.
-	return o.OwnDeadline && o.Method.Options.Timeout == 0 && s.node.CallTimeout >= rpc.DefaultCallTimeout
-}
-
-// joinsLocally reports whether the call only runs a handler in a transaction that this node stores. Its turn does not wait for a commit.
-func (c *call) joinsLocally() bool {
-	return c.isLocal() && c.sort() == joinedTurn && c.task.Kind == link.TaskCall && c.callKey == "" && !c.method.hasRows
-}
-
-// inlinePolicy returns the policy for the call. Turns in a transaction have their own, because they never wait for their commit.
-func (c *call) inlinePolicy() *inlinePolicy {
-	if c.transaction != nil {
-		return &c.method.joinedInline
-	}
-	return &c.method.inline
+	hasDefaultTime := o.OwnDeadline && o.Method.Options.Timeout == 0 && s.node.CallTimeout >= rpc.DefaultCallTimeout
+	return hasDefaultTime && o.Transaction == nil
 }
 
 // beginInline reports whether the caller runs the turn of a call for which mayRunInline is true. The caller holds a.mu.
 func (a *activation) beginInline(c *call) bool {
 	invariant.Held(&a.mu)
 
-	if !a.isReady() {
-		return false
-	}
-	mayWaitFirst := !c.storesNothing
-	if c.transaction != nil {
-		mayWaitFirst = a.awaitsCommit || a.loadState() == outdated || a.shard.node.room.AreStatesGrowing()
-	}
-	return !mayWaitFirst && c.inlinePolicy().begin(c.began)
+	return a.isReady() && c.storesNothing && c.method.inline.begin(c.began)
 }
 
 // isQuick reports whether the next turn of the method is expected to be quick.
@@ -162,7 +138,7 @@ func (a *activation) runInline(c *call) (answered bool) {
 		if c.isTakenOver() {
 			return
 		}
-		c.inlinePolicy().end()
+		c.method.inline.end()
 
 		a.mu.Lock()
 		needsWorker := !answered || a.hasWork()
@@ -194,7 +170,7 @@ func (a *activation) hasWork() bool {
 
 // observe reports the duration of a turn to the inlinePolicy of the method.
 func (c *call) observe(began, ended mono.Time) {
-	p := c.inlinePolicy()
+	p := &c.method.inline
 	if c.inline && ended.Sub(began) > overdueAttempt && c.interruptionAt(ended) != nil {
 		p.suspend(began, ended) // before observe, which could let callers run the handler again
 	}

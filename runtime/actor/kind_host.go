@@ -263,8 +263,8 @@ type hostedMethod struct {
 	names []string
 	// process is nil unless the method starts a process.
 	process *process.Method
-	// inline decides about the calls outside of transactions, and joinedInline about the others.
-	inline, joinedInline inlinePolicy
+	// inline decides about the calls outside of transactions.
+	inline inlinePolicy
 	// shared has the attributes of local calls.
 	shared sharedAttributes
 	// lane admits new calls. It is nil for tasks that name no method.
@@ -288,7 +288,7 @@ func (m *hostedMethod) newRequest() proto.Message { return m.spec.Request().New(
 func newHostedMethod(h Handler) *hostedMethod {
 	processors := int32(runtime.GOMAXPROCS(0))
 	m := &hostedMethod{
-		Handler: h, inline: inlinePolicy{limit: processors}, joinedInline: inlinePolicy{limit: processors},
+		Handler: h, inline: inlinePolicy{limit: processors},
 		replyCycles: sync.OnceValue(func() *sharing.Finder {
 			if !isRecursive(h.spec.Reply().Descriptor(), make(map[protoreflect.FullName]bool)) {
 				return nil

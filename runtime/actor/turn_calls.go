@@ -82,7 +82,6 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 
 	o.Hops = t.call.Hops
 	o.Nested = true
-	o.SharesDeadline = o.Deadline == t.call.deadline
 	if o.Method.OneWay {
 		o.CallID.Session = t.senderName() // it has no chain
 	}

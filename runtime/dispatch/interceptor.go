@@ -116,7 +116,6 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 		defer cancel()
 	case end.Before(run.limit):
 		o.chooseDeadline(end)
-		o.SharesDeadline = false
 	}
 
 	var reply proto.Message

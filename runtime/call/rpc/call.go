@@ -153,8 +153,6 @@ type Timing struct {
 	Resend time.Duration
 	// OwnDeadline is true if the caller's context does not have the deadline. Then the call watches the deadline.
 	OwnDeadline bool
-	// SharesDeadline is true if a handler makes the call, and has given it no earlier deadline than its own.
-	SharesDeadline bool
 	// HasWaited is true if the call may have waited since Began.
 	HasWaited bool
 }
