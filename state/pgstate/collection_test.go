@@ -24,7 +24,7 @@ func changing(version uint64, change state.CollectionChange) state.Commit {
 	return c
 }
 
-// putting returns a commit for put_one_v5 if it has one key and the actor is stored.
+// putting returns a commit for put_v5 if the actor is stored. With one key, it has no other row.
 func putting(version uint64, keys ...string) state.Commit {
 	var change state.CollectionChange
 	for _, key := range keys {
@@ -112,7 +112,7 @@ func TestAdditionWaitsForOtherMigrations(t *testing.T) {
 	}
 }
 
-// TestPutHoldsFence stops put_one_v5 and put_v5 at a row. A seal must wait for them, and must refuse the next call.
+// TestPutHoldsFence stops put_v5 at a row. A seal must wait for it, and must refuse the next call.
 func TestPutHoldsFence(t *testing.T) {
 	t.Run("one row", func(t *testing.T) { testPutHoldsFence(t, "a") })
 	t.Run("two rows", func(t *testing.T) { testPutHoldsFence(t, "a", "b") })
@@ -142,7 +142,7 @@ func testPutHoldsFence(t *testing.T, keys ...string) {
 	}
 }
 
-// TestPutOfOneRow checks that put_one_v5 writes nothing for a new collection, and nothing with another version.
+// TestPutOfOneRow checks that put_v5 creates a collection, and writes nothing with another version.
 func TestPutOfOneRow(t *testing.T) {
 	s := open(t, newSchema(t))
 	mustSeal(t, s, older)

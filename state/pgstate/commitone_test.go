@@ -10,10 +10,9 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// inEachWay runs a test of lone commits with plain statements, with commit_one_v6, and with the function that also stores groups.
+// inEachWay runs a test of lone commits with commit_one_v6, and with the functions that also store groups.
 func inEachWay(t *testing.T, test func(*testing.T, *Store)) {
-	t.Run("inline", func(t *testing.T) { test(t, open(t, newSchema(t))) })
-	t.Run("function", func(t *testing.T) { test(t, withoutInline(open(t, newSchema(t)))) })
+	t.Run("short way", func(t *testing.T) { test(t, open(t, newSchema(t))) })
 	t.Run("lock of the session", func(t *testing.T) { test(t, withoutCommitOne(open(t, newSchema(t)))) })
 	t.Run("general call", func(t *testing.T) { test(t, withoutShortWays(open(t, newSchema(t)))) })
 }
@@ -23,17 +22,12 @@ func withoutShortWays(s *Store) *Store { return withoutSessionLock(withoutCommit
 // withoutCommitOne lets a lone commit take the way of a group.
 func withoutCommitOne(s *Store) *Store {
 	s.sql.commitOne = ""
-	return withoutInline(s)
+	return s
 }
 
 // withoutSessionLock calls commit_v4 in place of commit_v10.
 func withoutSessionLock(s *Store) *Store {
 	s.sql.commitOfSession = s.sql.commit
-	return s
-}
-
-func withoutInline(s *Store) *Store {
-	s.inlines = false
 	return s
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/store/pgclient"
 )
 
-// This file sends the most frequent requests as plain statements, which do the same as the functions of the schema. A function starts
+// This file sends the most frequent reads as plain statements, which do the same as the functions of the schema. A function starts
 // the server's executor once for its call, and once for each of its statements, and that is most of the cost of a small request.
 
 // canInline reports whether plain statements serve a store better than functions. Only functions keep their plans if the connections
@@ -61,17 +61,3 @@ func inlineLoad(kind, shard, key, bounds, maxRows string) string {
       order by r.name offset {max} - 1 limit 1) last, {schema}.later_rows_v5({kind}, {shard}, {key}, last.name, {bounds}, {max}) l
   offset 0)`)
 }
-
-// updateRecord is commit_one_v6 for a stored actor that changes only its record. It returns no row if it has written nothing.
-const updateRecord = `
-update {schema}.actors a set version = $6::bigint + 1, record = $7::bytea
-where a.kind = $1::bytea and a.shard = $2::bigint and a.key = $3::bytea and a.version = $6 and exists (
-  select from {schema}.fences f where f.kind = $1 and f.shard = $2 and f.epoch = $4::text::numeric and f.session = $5::bytea for share)
-returning true`
-
-// updateWithRow is updateRecord for a commit that also puts one row, such as that of an idempotency key.
-const updateWithRow = `
-with written as (` + updateRecord + `)
-insert into {schema}.actor_rows (kind, shard, key, name, value) select $1, $2, $3, $8::bytea, $9::bytea from written
-on conflict (kind, shard, key, name) do update set value = excluded.value
-returning true`

@@ -21,7 +21,7 @@ func asNode(t *testing.T) context.Context {
 	return state.WithFirstRows(deadline(t), &state.FirstRows{Prefixes: []string{"k/"}, Limit: 3})
 }
 
-// TestInlinePlans checks that the usual requests call no function, and find their rows by index with the statistics of small tables.
+// TestInlinePlans checks that the usual loads call no function, and find their rows by index with the statistics of small tables.
 func TestInlinePlans(t *testing.T) {
 	s, plans := explained(t, "")
 	mustSeal(t, s, older)
@@ -29,16 +29,14 @@ func TestInlinePlans(t *testing.T) {
 	mustCommit(t, s, c)
 	admin(t).exec(inSchema(s.schema, "analyze {schema}.fences, {schema}.actors, {schema}.actor_rows"))
 	plans()
-	mustCommit(t, s, aCommit(older, 1, "r"))
-	mustCommit(t, s, state.Commit{Actor: c.Actor, Fence: older, Version: 2})
 	_, err := s.Load(asNode(t), c.Actor, older)
 	if err = errors.Join(err, s.loadMany(asNode(t), []*loads.Load{{Actor: c.Actor, Fence: older}})); err != nil {
 		t.Fatal(err)
 	}
 	all := plans()
 	text := strings.Join(all, "\n")
-	if len(all) != 4 || strings.Contains(text, "Seq Scan") || strings.Count(text, "_pkey on") != strings.Count(text, "Index Cond: ((kind = ") {
-		t.Errorf("four requests have these %d plans:\n%s", len(all), text)
+	if len(all) != 2 || strings.Contains(text, "Seq Scan") || strings.Count(text, "_pkey on") != strings.Count(text, "Index Cond: ((kind = ") {
+		t.Errorf("two loads have these %d plans:\n%s", len(all), text)
 	}
 	var setting string
 	if err := s.connections.Pool.QueryRow(deadline(t), "show enable_seqscan").Scan(&setting); err != nil || setting != "on" {
@@ -49,7 +47,8 @@ func TestInlinePlans(t *testing.T) {
 func TestInlineLoadReadsTheSame(t *testing.T) {
 	t.Parallel()
 	inline := open(t, newSchema(t))
-	function := withoutInline(open(t, inline.schema))
+	function := open(t, inline.schema)
+	function.inlines = false
 	mustSeal(t, inline, older)
 	for n := range 30 {
 		c := state.Commit{Actor: state.Actor{Shard: testShard, Key: fmt.Sprint(n)}, Fence: older}

@@ -45,15 +45,13 @@ func waysOfCommitting() map[string]way {
 		}
 	}
 	return map[string]way{
-		"a record":             {"returning true", one(func(*state.Commit) {})},
-		"a record and a row":   {"with written", one(func(c *state.Commit) { c.Put = rows("x") })},
-		"one actor":            {"commit_one_v6", one(func(c *state.Commit) { c.Put = rows("x", "y") })},
-		"a row of collections": {"put_one_v5", one(collect("x"))},
-		"rows of collections":  {"put_v5", one(collect("x", "y"))},
-		"a session":            {"commit_v10", two(func(*state.Commit) {})},
-		"an agenda":            {"commit_v4", two(func(c *state.Commit) { c.Agenda = &state.Agenda{Due: 1} })},
-		"collections":          {"commit_v5", two(collect("x"))},
-		"a removal":            {"commit_v4", one(func(c *state.Commit) { *c = removing(0, c.Actor.Key, 1) })},
+		"a record":            {"commit_one_v6", one(func(*state.Commit) {})},
+		"one actor":           {"commit_one_v6", one(func(c *state.Commit) { c.Put = rows("x", "y") })},
+		"rows of collections": {"put_v5", one(collect("x", "y"))},
+		"a session":           {"commit_v10", two(func(*state.Commit) {})},
+		"an agenda":           {"commit_v4", two(func(c *state.Commit) { c.Agenda = &state.Agenda{Due: 1} })},
+		"collections":         {"commit_v5", two(collect("x"))},
+		"a removal":           {"commit_v4", one(func(c *state.Commit) { *c = removing(0, c.Actor.Key, 1) })},
 		"statements": {"commit_v4", one(func(c *state.Commit) {
 			c.Statements = []state.Statement{{SQL: "select 1"}}
 		})},
@@ -63,9 +61,6 @@ func waysOfCommitting() map[string]way {
 // firstSQL returns the first statement that the store sends for commits.
 func firstSQL(s *Store, commits []state.Commit) string {
 	if c := &commits[0]; len(commits) == 1 && len(c.Statements) == 0 {
-		if r, fits := s.inlineCommit(c); fits {
-			return r.sql
-		}
 		if sql, _ := s.shortCall(c); sql != "" {
 			return sql
 		}

@@ -196,8 +196,17 @@ func TestViewCopyExchangesUniqueValues(t *testing.T) {
 	s.want(s.db, balances+s.fill(table), "a=2 b=1 c=3")
 }
 
-// TestViewCopyOfPlainStatement moves a state from the record into a row in one statement, and changes it there.
+// TestViewCopyOfPlainStatement moves a state from the record into a row in one statement, and changes it there. Nodes of v0.7.0 do that.
 func TestViewCopyOfPlainStatement(t *testing.T) {
+	const updateWithRow = `
+with written as (
+  update {schema}.actors a set version = $6::bigint + 1, record = $7::bytea
+  where a.kind = $1::bytea and a.shard = $2::bigint and a.key = $3::bytea and a.version = $6 and exists (
+    select from {schema}.fences f where f.kind = $1 and f.shard = $2 and f.epoch = $4::text::numeric and f.session = $5::bytea for share)
+  returning true)
+insert into {schema}.actor_rows (kind, shard, key, name, value) select $1, $2, $3, $8::bytea, $9::bytea from written
+on conflict (kind, shard, key, name) do update set value = excluded.value`
+
 	s := newSite(t)
 	table, _ := s.accounts()
 	s.do("insert into {store}.fences (kind, shard, epoch, session) values ('a.Account', 0, 1, 's')")
