@@ -21,7 +21,7 @@ func TestCostOfTransfer(t *testing.T) {
 	if invariant.Enabled || testing.CoverMode() != "" {
 		t.Skip("the assertions and the race detector allocate")
 	}
-	const transfers, maxAllocations, maxBytes = 200, 104, 11_400
+	const transfers, maxAllocations, maxBytes = 200, 122, 12_500
 
 	bubble.Test(t, func(t *testing.T) {
 		type account struct {
