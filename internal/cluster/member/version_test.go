@@ -2,6 +2,7 @@ package member
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"testing"
 	"testing/synctest"
@@ -90,6 +91,26 @@ func TestConcurrentRaises(t *testing.T) {
 		wantRaise(t, second, protocol.Own)
 		if a, b := first.Snapshot().version, second.Snapshot().version; a != b {
 			t.Errorf("the slower node has replaced the record %+v by %+v", a, b)
+		}
+	})
+}
+
+// TestDamagedVersionStays damages the record under a running node. A raise could lower the minimum of a later release.
+func TestDamagedVersionStays(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		const damaged = "\xff"
+		store := newFaultyStore(t)
+		v := newView(t, store)
+		key := testSpace(t).ClusterVersion()
+		write(t, store, metadata.Put(key, []byte(damaged), 0))
+		synctest.Wait()
+
+		if err := v.Snapshot().CheckClusterVersion(); err == nil || !strings.Contains(err.Error(), key) {
+			t.Errorf("the check returns %v, want an error with the key", err)
+		}
+		wantRaise(t, v, protocol.V7)
+		if e, _, err := store.Get(t.Context(), key); err != nil || string(e.Value) != damaged {
+			t.Errorf("the record is now %q: %v", e.Value, err)
 		}
 	})
 }

@@ -1,6 +1,7 @@
 package engine_test
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -208,28 +209,40 @@ func TestClusterVersionWaitsForOlderNodes(t *testing.T) {
 	})
 }
 
-// TestStartInUpgradedCluster starts a node after a later release has raised the cluster version, before the start or during it.
-func TestStartInUpgradedCluster(t *testing.T) {
+const upgradedReason = "the cluster was upgraded to a version after v0.8.0"
+
+// laterVersion returns the record of the cluster version after a later release has raised the minimum.
+func laterVersion() []byte {
+	return harness.Must(proto.Marshal(&statev1.ClusterVersion{Version: 8, Minimum: 9}))
+}
+
+func TestStartInUpgradedCluster(t *testing.T) { wantRefusedStart(t, laterVersion(), upgradedReason) }
+
+func TestStartWithDamagedVersion(t *testing.T) {
+	wantRefusedStart(t, []byte("\xff"), "is damaged: restore that store")
+}
+
+// wantRefusedStart writes a record of the cluster version before a start, or during it. The start must fail, and keep the record.
+func wantRefusedStart(t *testing.T, record []byte, reason string) {
+	key := harness.Must(metadata.NewSpace(cajun.DefaultCluster)).ClusterVersion()
 	for _, isDuringStart := range []bool{false, true} {
 		bubble.Test(t, func(t *testing.T) {
 			meta := memmeta.New()
 			records := memstate.New()
 			defer meta.Close()
 			defer records.Close()
-			raise := func() error {
-				key := harness.Must(metadata.NewSpace(cajun.DefaultCluster)).ClusterVersion()
-				value := harness.Must(proto.Marshal(&statev1.ClusterVersion{Version: 8, Minimum: 9}))
-				_, err := meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(key, value, 0)}})
+			write := func() error {
+				_, err := meta.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Put(key, record, 0)}})
 				return err
 			}
 			open := func(context.Context, string, *slog.Logger) (metadata.Store, state.Store, func() error, error) {
 				if !isDuringStart {
 					t.Error("the node has opened the state store")
 				}
-				return nil, records, nil, raise()
+				return nil, records, nil, write()
 			}
-			if !isDuringStart && raise() != nil {
-				t.Fatal("the version is not raised")
+			if !isDuringStart && write() != nil {
+				t.Fatal("the record is not written")
 			}
 
 			node, err := cajun.Start(t.Context(), cajun.WithMetadata(meta), cajun.WithStores(open),
@@ -237,8 +250,9 @@ func TestStartInUpgradedCluster(t *testing.T) {
 			if err == nil {
 				node.Close()
 			}
-			if err == nil || !strings.Contains(err.Error(), "the cluster was upgraded to a version after v0.8.0") {
-				t.Errorf("the start returns %v", err)
+			harness.WantError(t, err, reason)
+			if e, _, err := meta.Get(t.Context(), key); err != nil || !bytes.Equal(e.Value, record) {
+				t.Errorf("after the start, the record is %q, want %q: %v", e.Value, record, err)
 			}
 		})
 	}
