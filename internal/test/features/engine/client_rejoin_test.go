@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -283,6 +284,7 @@ func TestClientStopsIfItCannotJoinAgain(t *testing.T) {
 			w.Must(err)
 			return metadata.Put(w.space.Member("s"), record, 0)
 		},
+		upgradedReason: func(w *clientProbes) metadata.Op { return metadata.Put(w.space.ClusterVersion(), laterVersion(), 0) },
 	}
 	for reason, change := range changes {
 		t.Run(reason, func(t *testing.T) {
@@ -300,4 +302,38 @@ func TestClientStopsIfItCannotJoinAgain(t *testing.T) {
 			})
 		})
 	}
+}
+
+// upgradingStore lets a later release raise the minimum version before each new lease, once isArmed is true.
+type upgradingStore struct {
+	metadata.Store
+	space   metadata.Space
+	isArmed atomic.Bool
+}
+
+func (s *upgradingStore) Grant(ctx context.Context, ttl time.Duration) (lease metadata.Lease, err error) {
+	if s.isArmed.Load() {
+		_, err = s.Commit(ctx, metadata.Txn{Then: []metadata.Op{metadata.Put(s.space.ClusterVersion(), laterVersion(), 0)}})
+	}
+	if err != nil {
+		return lease, err
+	}
+	return s.Store.Grant(ctx, ttl)
+}
+
+// The minimum rises after the client has checked it, and before it is a member again. The raising node has seen no reason to wait.
+func TestUpgradeWhileClientJoinsAgain(t *testing.T) {
+	withClient(t, func(t *testing.T, w *clientProbes) {
+		store := &upgradingStore{Store: w.store, space: w.space}
+		w.client = w.Node(w.Add(cajun.WithMetadata(store), extend.WithConfig(func(c *engine.Config) error {
+			c.Hosts = nil
+			c.ClientOnly = true
+			return nil
+		})))
+		store.isArmed.Store(true)
+		w.revoke()
+
+		receive(t, "the client stops", w.client.Done())
+		harness.WantError(t, w.client.Err(), upgradedReason)
+	})
 }
