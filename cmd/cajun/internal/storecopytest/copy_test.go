@@ -158,21 +158,25 @@ func TestMetadata(t *testing.T) {
 		t.Fatal(err)
 	}
 	txn := metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member("a"), []byte("m"), lease.ID), metadata.Put("/cajun/other/x", nil, 0)}}
+	txn.Then = append(txn.Then, metadata.Put(space.ClusterVersion(), []byte("version"), 0))
 	for n := range uint32(100) {
 		txn.Then = append(txn.Then, metadata.Put(space.Shard("k", n), fmt.Append(nil, n), 0))
 	}
 	if _, err := from.Commit(t.Context(), txn); err != nil {
 		t.Fatal(err)
 	}
-	if n, err := storecopy.Metadata(t.Context(), from, to, space); n != 100 || err != nil {
+	if n, err := storecopy.Metadata(t.Context(), from, to, space); n != 101 || err != nil {
 		t.Fatalf("copied %d keys: %v", n, err)
 	}
 	list, err := to.List(t.Context(), "/")
-	if err != nil || len(list.Entries) != 100 {
+	if err != nil || len(list.Entries) != 101 {
 		t.Fatalf("the target has %d keys: %v", len(list.Entries), err)
 	}
 	for _, e := range list.Entries {
-		if _, n, ok := space.ParseShard(e.Key); !ok || string(e.Value) != fmt.Sprint(n) {
+		_, n, isShard := space.ParseShard(e.Key)
+		isCopiedShard := isShard && string(e.Value) == fmt.Sprint(n)
+		isCopiedVersion := e.Key == space.ClusterVersion() && string(e.Value) == "version"
+		if !isCopiedShard && !isCopiedVersion {
 			t.Errorf("the target has %q = %q", e.Key, e.Value)
 		}
 	}
@@ -181,7 +185,7 @@ func TestMetadata(t *testing.T) {
 	}
 }
 
-// TestAwaitStopped waits for the end of a member's lease, and gives up if the member stays.
+// TestAwaitStopped waits for the end of a member's lease, and gives up if the member stays. The cluster version is no member.
 func TestAwaitStopped(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		s := memmeta.New()
@@ -192,6 +196,10 @@ func TestAwaitStopped(t *testing.T) {
 		}
 		lease, err := s.Grant(t.Context(), 5*time.Second)
 		if err != nil {
+			t.Fatal(err)
+		}
+		version := metadata.Txn{Then: []metadata.Op{metadata.Put(space.ClusterVersion(), []byte("version"), 0)}}
+		if _, err := s.Commit(t.Context(), version); err != nil {
 			t.Fatal(err)
 		}
 		member := metadata.Txn{Then: []metadata.Op{metadata.Put(space.Member("a"), nil, lease.ID)}}
