@@ -3,6 +3,7 @@ package engine_test
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -14,6 +15,8 @@ import (
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
+	"github.com/cajun-go/cajun/metadata"
+	"github.com/cajun-go/cajun/metadata/memmeta"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
 	"github.com/cajun-go/cajun/state/statetest"
@@ -71,5 +74,54 @@ func TestStalledBackgroundWork(t *testing.T) {
 		store.isBroken.Store(false)
 		time.Sleep(2 * time.Minute)
 		want(false)
+	})
+}
+
+// versionRejecter rejects writes of the cluster version while isBroken is true.
+type versionRejecter struct {
+	metadata.Store
+	isBroken atomic.Bool
+}
+
+var errVersionRejected = errors.New("the write is rejected")
+
+func (s *versionRejecter) Commit(ctx context.Context, txn metadata.Txn) (metadata.Result, error) {
+	isVersion := func(op metadata.Op) bool { return strings.HasSuffix(op.Key, metadata.ClusterVersionName) }
+	if s.isBroken.Load() && slices.ContainsFunc(txn.Then, isVersion) {
+		return metadata.Result{}, errVersionRejected
+	}
+	return s.Store.Commit(ctx, txn)
+}
+
+// TestStalledClusterVersion checks that only a failing raise is listed. Operators may keep an older node on purpose.
+func TestStalledClusterVersion(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		store := &versionRejecter{Store: memmeta.New()}
+		t.Cleanup(func() { store.Close() })
+		older := harness.Must(joinWithProtocol(t.Context(), store, 7))
+		w := startProbes(t, 1, cajun.WithMetadata(store))
+		admin := extend.Engine(w.Node(0)).Admin()
+		want := func(version string, isStalled bool) {
+			t.Helper()
+			harness.Pass(time.Minute)
+			cluster := harness.Must(admin.GetCluster(t.Context(), new(adminv1.GetClusterRequest)))
+			stalled := harness.Must(admin.ListFailingMessages(t.Context(), new(adminv1.ListFailingMessagesRequest))).GetStalled()
+			i := slices.IndexFunc(stalled, func(s *adminv1.StalledWork) bool { return s.GetWork() == "cluster_version" })
+			if got := cluster.GetClusterVersion(); got != version || (i >= 0) != isStalled {
+				t.Fatalf("the version is %s, and the stalled work %v; want %s, stalled: %t", got, stalled, version, isStalled)
+			}
+			if isStalled && !strings.Contains(stalled[i].GetError(), errVersionRejected.Error()) {
+				t.Errorf("the entry lacks the reason: %v", stalled[i])
+			}
+		}
+		want("v0.7.0", false)
+
+		store.isBroken.Store(true)
+		_, err := store.Commit(t.Context(), metadata.Txn{Then: []metadata.Op{metadata.Delete(older)}})
+		w.Must(err)
+		want("v0.7.0", true)
+
+		store.isBroken.Store(false)
+		want("v0.8.0", false)
 	})
 }
