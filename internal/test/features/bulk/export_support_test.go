@@ -105,12 +105,12 @@ type boxes struct {
 	store state.Store
 }
 
-func startBoxesOn(t *testing.T, p *boxProgram, store state.Store) boxes {
+func startBoxesOn(t *testing.T, p *boxProgram, store state.Store, opts ...cajun.Option) boxes {
 	spawn := func(self *cajun.Self, s *boxesv1.BoxState) (*box, error) {
 		return &box{boxesv1cajun.NewBoxCollections(self), self, s, p}, nil
 	}
 	t.Cleanup(func() { store.Close() })
-	return boxes{harness.Start(t, 1, boxesv1cajun.HostBox(spawn, p), cajun.WithState(store), harness.Quiet()), p, store}
+	return boxes{harness.Start(t, 1, boxesv1cajun.HostBox(spawn, p), cajun.WithState(store), harness.Quiet(), cajun.Options(opts...)), p, store}
 }
 
 func startBoxes(t *testing.T) boxes { return startBoxesOn(t, new(boxProgram), memstate.New()) }
