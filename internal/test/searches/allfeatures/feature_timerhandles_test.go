@@ -18,12 +18,15 @@ import (
 const (
 	pausedTimersRest promise = "timers: a timer does not fire during its pause, or after an operator has removed it"
 	timersShowPause  promise = "timers: Status shows a pause, and a handler sees its own changes"
+	pauseOutlasts    promise = "timers: a paused timer stays paused after Trigger, also if its handler sets it again"
 )
 
 // timerHandles has the times in which timers must not fire. The checks of all work cover those that are triggered or resumed.
 type timerHandles struct {
 	w     *history
 	rests map[*request]*rest
+	// triggered has the paused timers that clients have triggered.
+	triggered []*triggeredTimer
 	// left has the timers that clients may have left paused.
 	left []*request
 }
@@ -31,14 +34,26 @@ type timerHandles struct {
 // A rest has no end if the timer was not continued.
 type rest struct{ began, ended moment }
 
+// A triggeredTimer is a paused timer whose call must not end the pause.
+type triggeredTimer struct {
+	call       *request
+	isPeriodic bool
+	// again has the requests with which the runs of that call have set the timer again.
+	again []*request
+	// resumed is the moment before a client has resumed it, and isResumed is true if that has succeeded.
+	resumed   moment
+	isResumed bool
+}
+
 // TimerHandles lets handlers and clients read, pause, resume and trigger timers, and operators remove them.
 func (catalog) TimerHandles() feature {
-	return feature{40, []promise{pausedTimersRest, timersShowPause}, func(w *history, _ *rand.Rand) {
+	return feature{40, []promise{pausedTimersRest, timersShowPause, pauseOutlasts}, func(w *history, _ *rand.Rand) {
 		h := &timerHandles{w: w, rests: map[*request]*rest{}}
 		w.addStep(1, h.drawOwn)
 		w.addOperation(1, h.operate)
+		w.addOperation(1, h.triggerPaused)
 		w.repairs = append(w.repairs, h.removeLeft)
-		w.checks = append(w.checks, func() {
+		w.checks = append(w.checks, h.checkTriggered, func() {
 			for q, rest := range h.rests {
 				// A call that is running goes on.
 				hasRested := q.effect() == nil || q.runs[0].id < rest.began || (rest.ended != 0 && rest.ended < q.effect().id)
@@ -132,6 +147,100 @@ func (h *timerHandles) operate(ctx context.Context, c *client) {
 	}
 	w.locked(func() { r.ended = w.note("a client continues timer", q.began) })
 	isContinued.Store(goOn(ctx) == nil)
+}
+
+// triggerPaused sets a timer, pauses it, and triggers it. The handler sets a one-shot timer again, and a periodic one sometimes.
+func (h *timerHandles) triggerPaused(ctx context.Context, c *client) {
+	w := h.w
+	d := c.sent(c.cell())
+	first, next := cajun.Timer{After: time.Hour}, cajun.Timer{After: time.Millisecond}
+	t := &triggeredTimer{isPeriodic: c.IntN(3) == 0}
+	if t.isPeriodic {
+		first, next = cajun.Timer{After: time.Hour, Every: time.Hour}, cajun.Timer{After: time.Millisecond, Every: 2 * time.Hour}
+	}
+	var again *step
+	if !t.isPeriodic || c.IntN(2) == 0 {
+		again = h.drawAgain(d, t, next)
+	}
+
+	var isTriggered atomic.Bool
+	q := &request{way: "timer", to: d.actor, plan: d.plan(again)}
+	q.mayLack = func() bool { return !isTriggered.Load() || w.store.isDeletedAfter(q.to, q.began) }
+	t.call = q
+	defer w.locked(func() {
+		h.triggered = append(h.triggered, t)
+		h.left = append(h.left, q)
+	})
+
+	var timer cajun.TimerHandle
+	err := submit(ctx, c, q, func(caller cajun.Caller, m *promisesv1.Request) error {
+		pid := promisesv1cajun.NewCellPid(caller, q.to)
+		first.Name = fmt.Sprint(q.began)
+		timer = cajun.TimerOf(pid, first.Name)
+		return cajun.Schedule(ctx, pid.Tell, m, first)
+	})
+	if err != nil || timer.Pause(ctx) != nil || timer.Trigger(ctx) != nil {
+		return
+	}
+	isTriggered.Store(true)
+	if !w.awaitEffect(q) {
+		return
+	}
+
+	time.Sleep(c.someTime(5))
+	if status, err := timer.Status(ctx); err == nil {
+		w.locked(func() {
+			w.expect(pauseOutlasts, status.Paused || h.mayHaveLostPause(t), "after %v, the timer has the status %+v", q, status)
+		})
+	}
+	if t.isPeriodic { // each tick would repeat the same request
+		return
+	}
+	w.locked(func() { t.resumed = w.note("a client resumes timer", q.began) })
+	err = timer.Resume(ctx)
+	w.locked(func() { t.isResumed = err == nil })
+}
+
+// drawAgain draws the step with which the call of a triggered timer sets that timer again.
+func (h *timerHandles) drawAgain(d draft, t *triggeredTimer, next cajun.Timer) *step {
+	p := d.planOf()
+	return &step{text: "set the timer again", do: func(ctx context.Context, r *run) error {
+		q := &request{way: "timer", to: r.key, plan: p}
+		q.mayLack = func() bool { return !t.isResumed || h.w.store.isDeletedAfter(q.to, q.began) }
+		h.w.locked(func() { t.again = append(t.again, q) })
+
+		timer := next
+		timer.Name = fmt.Sprint(r.request.began)
+		return submit(ctx, r, q, func(caller cajun.Caller, m *promisesv1.Request) error {
+			return cajun.Schedule(ctx, promisesv1cajun.NewCellPid(caller, q.to).Tell, m, timer)
+		})
+	}}
+}
+
+// awaitEffect waits for the time of some commits, and reports whether a run of the work is stored by then.
+func (w *history) awaitEffect(q *request) (hasEffect bool) {
+	for i := 0; i < 10 && !hasEffect; i++ {
+		time.Sleep(5 * w.commit)
+		w.locked(func() { hasEffect = q.effect() != nil })
+	}
+	return hasEffect
+}
+
+// mayHaveLostPause reports whether a deletion may have ended a periodic timer with its pause. The triggered call then sets a new timer.
+func (h *timerHandles) mayHaveLostPause(t *triggeredTimer) bool {
+	return t.isPeriodic && h.w.store.isDeletedAfter(t.call.to, t.call.began)
+}
+
+func (h *timerHandles) checkTriggered() {
+	for _, t := range h.triggered {
+		if h.mayHaveLostPause(t) {
+			continue
+		}
+		for _, q := range t.again {
+			hasRested := len(q.runs) == 0 || (t.resumed != 0 && t.resumed < q.runs[0].id)
+			h.w.expect(pauseOutlasts, hasRested, "%v has run in the pause of %v, which ends at %v", q, t.call, t.resumed)
+		}
+	}
 }
 
 // removeLeft removes those timers, because an actor with a timer outlives its ttl.
