@@ -41,6 +41,8 @@ func features() iter.Seq2[string, feature] {
 
 // parts has what features add to a history, in the order in which the history uses it.
 type parts struct {
+	// setups prepare the metadata store before the nodes start.
+	setups  []func(context.Context) error
 	options []cajun.Option
 	// kinds change the options of all kinds.
 	kinds []func(*cajun.Kind)

@@ -198,6 +198,12 @@ func (w *history) startNodes(t *testing.T) {
 		metadata.Close()
 	})
 
+	for _, setup := range w.setups {
+		if err := setup(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+	}
+
 	random := seed.New(w.seed, 2)
 	w.drawNeutral(t, random)
 	w.cluster = cajuntest.Start(t, 0, cajun.WithState(connection.State(w.store.open())), cajun.WithMetadata(connection.Metadata(metadata)),
