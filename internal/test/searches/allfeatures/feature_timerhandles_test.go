@@ -18,7 +18,7 @@ import (
 const (
 	pausedTimersRest promise = "timers: a timer does not fire during its pause, or after an operator has removed it"
 	timersShowPause  promise = "timers: Status shows a pause, and a handler sees its own changes"
-	pauseOutlasts    promise = "timers: a paused timer stays paused after Trigger, also if its handler sets it again"
+	pauseOutlasts    promise = "timers: a paused timer stays paused after Trigger, even if its handler sets it again"
 )
 
 // timerHandles has the times in which timers must not fire. The checks of all work cover those that are triggered or resumed.
