@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -198,7 +199,7 @@ func (c *Cluster) noteOwners(owners map[state.Shard]ownerName, names map[string]
 			}
 			owners[id] = ownerName{rec.Owner, names[rec.Owner]}
 			if record && before.session != "" {
-				m := move{info.Identity, before.name, names[rec.Owner]}
+				m := move{info.Identity, cmp.Or(before.name, "a node that has left"), names[rec.Owner]}
 				moved[m] = append(moved[m], number)
 			}
 		}

@@ -150,7 +150,7 @@ func (t timerChange) command(g *globals) *cobra.Command {
 		Short:             t.short,
 		Long:              t.long,
 		Example:           "  cajun timers " + t.use + " Account/acc-1 interest",
-		Args:              actorAndPart("name one actor and its timer, such as Account/alice interest: cajun timers lists them"),
+		Args:              actorAndPart("name one actor and its timer, such as Account/alice interest: cajun timers lists them; a one-shot timer is gone from its call until it is set again"),
 		ValidArgsFunction: g.complete(suggestActors, suggestTimers),
 		RunE: g.runOnActor(func(s *session, kind, key string, args []string) error {
 			return t.run(s, &adminv1.ChangeTimerRequest{Kind: kind, Key: key, Name: args[1], Change: t.change, IdempotencyKey: givenKey})
