@@ -35,7 +35,7 @@ func (s selection) has(root fs.FS, folder string) bool {
 // selectionsOf returns the packages of which a slice runs all tests. A line with a flag does not count, because -run and -race
 // leave out tests.
 func selectionsOf(slice string) (all []selection) {
-	for _, line := range regexp.MustCompile(`(?m)^(?:halves )?tests all (?:-C (\S+) )?(.*)$`).FindAllStringSubmatch(strings.ReplaceAll(slice, "\\\n", ""), -1) {
+	for _, line := range regexp.MustCompile(`(?m)^(?:spread )?tests all (?:-C (\S+) )?(.*)$`).FindAllStringSubmatch(strings.ReplaceAll(slice, "\\\n", ""), -1) {
 		patterns := strings.Fields(line[2])
 		if slices.ContainsFunc(patterns, func(word string) bool { return word[0] != '.' }) {
 			continue

@@ -28,6 +28,12 @@ func TestMistakes(t *testing.T) {
 func TestCorrections(t *testing.T) {
 	thorough.Only(t, "a search takes seconds")
 	for _, m := range allMistakes() {
-		t.Run(m.name, func(t *testing.T) { cajuntest.Simulate(t, func(s *cajuntest.Sim) { m.run(s, true) }) })
+		t.Run(m.name, func(t *testing.T) {
+			t.Parallel() // each search has a process of its own
+			search := func(t *testing.T) { cajuntest.Simulate(t, func(s *cajuntest.Sim) { m.run(s, true) }) }
+			if text, failed := simtest.Output(t, search); failed {
+				t.Error(text)
+			}
+		})
 	}
 }
