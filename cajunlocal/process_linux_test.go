@@ -22,6 +22,7 @@ import (
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 )
 
@@ -117,10 +118,11 @@ func TestFullDisk(t *testing.T) {
 	if _, err := hellov1cajun.NewVisitorPid(node, "in another shard").Greet(t.Context(), new(hellov1.GreetRequest)); err == nil {
 		t.Error("a full disk has taken a new actor")
 	}
-	cluster, _ := extend.Engine(node).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
-	if got := cluster.GetMembers()[0].GetLoad().GetFullStore(); !strings.Contains(got, "remove other files from that disk") {
-		t.Errorf("the status has the reason %q", got)
-	}
+	// The node answers the caller before it notes the refusal.
+	harness.Until(t, 10*time.Second, "the status has the reason", func() bool {
+		cluster, _ := extend.Engine(node).Admin().GetCluster(t.Context(), new(adminv1.GetClusterRequest))
+		return strings.Contains(cluster.GetMembers()[0].GetLoad().GetFullStore(), "remove other files from that disk")
+	})
 	_, err = visit(t.Context(), node)
 	if text := fmt.Sprint(err); !strings.Contains(text, "the disk of the folder "+dir) || strings.Contains(text, "etcdctl") ||
 		cajun.OutcomeOf(err) == guarantee.MaybeExecuted {

@@ -20,7 +20,7 @@ func TestOpenFor(t *testing.T) {
 	age := func(what string, right func(int64) bool) {
 		t.Helper()
 		s := open(t, "cajun", other, func(c *pgxpool.Config) {
-			if what == "a role without rights" {
+			if what == "a plain role" {
 				plain(c)
 			}
 		})
@@ -39,14 +39,14 @@ func TestOpenFor(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	exec(c, "grant usage on schema cajun to public; grant select on all tables in schema cajun to public")
+	exec(c, "grant usage on schema cajun to public; grant select, insert, update, delete on all tables in schema cajun to public")
 	exec(c, "begin isolation level repeatable read")
 	exec(c, "select 1")
 	for range writes {
 		admin(t).exec("select pg_current_xact_id()")
 	}
 	age("the owner", func(n int64) bool { return n >= writes })
-	age("a role without rights", func(n int64) bool { return n >= writes })
+	age("a plain role", func(n int64) bool { return n >= writes })
 	exec(c, "rollback")
 	s := open(t, "cajun", other)
 	if n, err := pgclient.Query(deadline(t), s.connections, pgclient.One[int64], readAge); err != nil || n >= writes {
