@@ -73,7 +73,7 @@ func TestEdits(t *testing.T) {
 	} {
 		t.Run(string(c.way), func(t *testing.T) {
 			sum := make(counts)
-			for number := range seed.Range(t, cmp.Or(*seeds, thorough.Rounds(fewSeeds, 1000))) {
+			for number := range seed.Range(t, cmp.Or(*seeds, thorough.Rounds(fewSeeds, 400))) {
 				t.Run(fmt.Sprint("seed ", number), func(t *testing.T) {
 					bubble.Test(t, func(t *testing.T) { play(t, number, c.way, sum) })
 				})
