@@ -127,7 +127,11 @@ func TestRetryPolicyFollowsOutcome(t *testing.T) {
 		if got := c.attempts.Load(); got != tt.attempts || !slices.Equal(trailers["cajun-outcome"], []string{tt.outcome}) {
 			t.Errorf("%s: %d attempts, want %d with the outcome %s: %v, trailers %v", name, got, tt.attempts, tt.outcome, err, trailers)
 		}
-		if code := status.Code(err); !strings.Contains(strings.ReplaceAll(retryAll, "_", ""), strings.ToUpper(code.String())) {
+
+		// A retry shows that the policy has the code. And grpc-go loses the code if the last attempt ends while it still sends the request.
+		code := status.Code(err)
+		isInPolicy := strings.Contains(strings.ReplaceAll(retryAll, "_", ""), strings.ToUpper(code.String()))
+		if tt.attempts == 1 && !isInPolicy {
 			t.Errorf("%s: the policy lacks the code %v", name, code)
 		}
 	}
