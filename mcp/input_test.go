@@ -3,6 +3,7 @@
 package mcp_test
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
@@ -46,4 +47,37 @@ func TestInputIsBounded(t *testing.T) {
 	defer charge.Release()
 	send(t, h, 429, "POST", mcp.Path, wide, "User", "alice")
 	send(t, h, 200, "POST", mcp.Path, get, "User", "alice")
+}
+
+func TestBatchesAreRefused(t *testing.T) {
+	h := gateway.NewHandler(start(t).Node(1), gateway.WithAuthorize(login), mcp.Serve())
+	id := send(t, h, 200, "POST", mcp.Path, initialize, "User", "alice").Header().Get("Mcp-Session-Id")
+	defer send(t, h, 204, "DELETE", mcp.Path, "", "User", "alice", "Mcp-Session-Id", id)
+	batch := "[" + list + "," + get + "]"
+
+	for _, headers := range [][]string{
+		{"User", "alice"},
+		{"User", "alice", "Mcp-Session-Id", id},
+		{"User", "alice", "Mcp-Protocol-Version", "2025-03-26"},
+		{"User", "alice", "Mcp-Protocol-Version", "2025-11-25"},
+	} {
+		for _, body := range []string{batch, " \t\r\n" + batch, "\uFEFF " + batch, batch + "{}", "[" + get + "]", "[]",
+			"[" + strings.Repeat(list+",", 50_000) + list + "]"} {
+			var answer struct {
+				Error struct {
+					Code    int
+					Message string
+				}
+			}
+			w := send(t, h, 400, "POST", mcp.Path, body, headers...)
+			err := json.Unmarshal(w.Body.Bytes(), &answer)
+			if err != nil || answer.Error.Code != -32600 || !strings.Contains(answer.Error.Message, "its own request") {
+				t.Errorf("%.50q with %q gets %.200s", body, headers, w.Body)
+			}
+		}
+		for _, before := range []string{"\f", "\v", "\x00", "\u00a0", "\xff\xfe", "/**/", ",", "null", "{}"} {
+			send(t, h, 400, "POST", mcp.Path, before+batch, headers...)
+		}
+		send(t, h, 200, "POST", mcp.Path, " \n"+get, headers...)
+	}
 }

@@ -170,7 +170,7 @@ func (s *server) findExchange(next sdk.MethodHandler) sdk.MethodHandler {
 		switch {
 		case method == "initialize" && e.hasSession:
 			s.sessions.bind(r.GetSession().ID(), e.exchange)
-		case method == "tools/list" && e.refusal != nil: // in a batch
+		case method == "tools/list" && e.refusal != nil: // the SDK decodes some bodies that route cannot
 			return nil, e.refusal
 		}
 		ctx, cancel := context.WithCancel(context.WithValue(ctx, messageKey{}, e))
