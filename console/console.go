@@ -78,11 +78,11 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 	if c.tls != nil {
 		scheme = "https"
 	}
-	serve := servertls.Prepare(s.http, c.tls, "console", s.log)
+	servertls.Prepare(s.http, c.tls, "console", s.log)
 	limited := &input.Listener{Listener: l, Budget: engine.InputOf(extend.Engine(n)), Most: maxConnections}
 	limited.Prepare(s.http)
 	s.serving.Go(func() {
-		if err := serve(limited); !errors.Is(err, http.ErrServerClosed) {
+		if err := s.http.Serve(limited); !errors.Is(err, http.ErrServerClosed) {
 			s.log.Error("the dashboard has stopped accepting connections", "error", err)
 		}
 	})

@@ -87,19 +87,19 @@ func listen(n *cajun.Node, addr string, c *config) (cajun.Service, error) {
 			WriteByteTimeout:     c.transferTimeout,
 		},
 	}
-	serve := servertls.Prepare(g.server, c.tls, "gateway", c.logger)
+	servertls.Prepare(g.server, c.tls, "gateway", c.logger)
 	limited := netutil.LimitListener(intakeListener{dropSilent(listener, c.silence), in}, c.maxConnections)
 	g.listener = &input.Listener{Listener: limited, Budget: h.budget}
 	g.listener.Prepare(g.server)
-	go g.accept(serve)
+	go g.accept()
 	c.logger.Info("gateway started", "address", listener.Addr().String(), "tls", c.tls != nil)
 	return g, nil
 }
 
 // accept accepts connections until the server is closed.
-func (g *gateway) accept(serve func(net.Listener) error) {
+func (g *gateway) accept() {
 	defer close(g.serving)
-	if err := serve(g.listener); !errors.Is(err, http.ErrServerClosed) && g.handler.closing.Err() == nil {
+	if err := g.server.Serve(g.listener); !errors.Is(err, http.ErrServerClosed) && g.handler.closing.Err() == nil {
 		g.handler.config.logger.Error("the gateway has stopped accepting connections", "error", err)
 	}
 }

@@ -1,7 +1,7 @@
 package gateway
 
 import (
-	"crypto/tls"
+	"net"
 	"sync/atomic"
 
 	"github.com/coder/websocket"
@@ -49,7 +49,7 @@ func (s *socket) settle() error {
 // Evict implements budget.Evictable. It sends no close frame, because a client can delay that.
 func (s *socket) Evict() {
 	conn := s.raw
-	if secure, ok := conn.(*tls.Conn); ok {
+	if secure, ok := conn.(interface{ NetConn() net.Conn }); ok {
 		conn = secure.NetConn() // TLS would write first, too
 	}
 	_ = conn.Close()

@@ -134,6 +134,37 @@ func unreadStreams(address func(node) string, method string, r request) func(con
 	}
 }
 
+// unfinishedBlock returns a round that begins a request of HTTP/2, and then never ends the headers of a stream. Those of the first are trailers.
+func unfinishedBlock(address func(node) string, stream uint32) func(context.Context, node) {
+	encode := func(fields ...string) []byte {
+		var block bytes.Buffer
+		for field := range slices.Chunk(fields, 2) {
+			_ = hpack.NewEncoder(&block).WriteField(hpack.HeaderField{Name: field[0], Value: field[1], Sensitive: true})
+		}
+		return block.Bytes()
+	}
+	first := encode(":method", "POST", ":scheme", "http", ":authority", "localhost", ":path", "/desk.v1.Desk/Add", "content-type", "application/json")
+	long := strings.Repeat("~", 60_000)
+	second := encode("padding", long, long, long)
+
+	return func(ctx context.Context, n node) {
+		conn, err := dial(ctx, address(n))
+		if err != nil {
+			return
+		}
+		_, _ = io.WriteString(conn, http2.ClientPreface) // after an error, the last read ends at once
+		framer := http2.NewFramer(conn, conn)
+		_ = framer.WriteSettings()
+		_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: first, EndHeaders: true})
+		pause(ctx, 100*time.Millisecond) // lets the handler begin
+		_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, EndStream: true})
+		for part := range slices.Chunk(second[:len(second)-1], 16<<10) {
+			_ = framer.WriteContinuation(stream, false, part)
+		}
+		_, _ = io.Copy(io.Discard, conn)
+	}
+}
+
 func gatewayOf(n node) string { return n.gateway }
 func consoleOf(n node) string { return n.console }
 
@@ -148,6 +179,11 @@ func floods() []flood {
 	nestedAny := `{"any":` + strings.Repeat(packed+`Any","value":`, 4000) + packed + `StringValue","value":"` + strings.Repeat("x", 3<<20) + `"` + strings.Repeat("}", 4002)
 	tool := request{path: "/mcp", headers: []string{"Authorization", token, "Accept", "application/json, text/event-stream"},
 		body: []byte(`{"jsonrpc":"2.0","id":1,"method":"tools/call","params":{"name":"Desk_Try","arguments":` + list(100_000) + `}}`)}
+	batch := request{path: tool.path, headers: tool.headers, body: []byte(`[{"jsonrpc":"2.0","id":0,"method":"tools/list"}`)}
+	for id := range 8000 {
+		batch.body = fmt.Appendf(batch.body, `,{"jsonrpc":"2.0","id":%d,"method":"tools/list"}`, id+1)
+	}
+	batch.body = append(batch.body, ']')
 	longHeader := "GET /livez HTTP/1.1\r\nHost: localhost\r\nPadding: " + strings.Repeat("x", 60<<10)
 
 	return slices.Concat(
@@ -162,12 +198,15 @@ func floods() []flood {
 		requests("unfinished body", 500, request{path: "/desk.v1.Desk/Add", body: bytes.Repeat([]byte(" "), 4_000_000), stalls: true}),
 		requests("unfinished small body", 3000, request{path: "/desk.v1.Desk/Add", body: []byte("{"), stalls: true}),
 		requests("wide tool", 64, tool),
+		requests("MCP batch", 64, batch),
 		[]flood{
 			{"unfinished frame", 500, unfinishedFrame(4_000_000)},
 			{"unfinished small frame", 4000, unfinishedFrame(100_000)},
 			{"idle sockets", 8000, unfinishedFrame(0)},
 			{"unread/frames", 200, unreadFrames},
 			{"unfinished headers", 8000, holding(gatewayOf, longHeader)},
+			{"unfinished second headers", 5000, unfinishedBlock(gatewayOf, 3)},
+			{"unfinished trailers", 5000, unfinishedBlock(gatewayOf, 1)},
 			{"dashboard/idle connections", 1000, holding(consoleOf, "GET /readyz HTTP/1.1\r\nHost: localhost\r\n\r\n")},
 			{"dashboard/unfinished headers", 1000, holding(consoleOf, longHeader)},
 		})

@@ -61,9 +61,14 @@ func (c *Charge) Force(bytes int64) {
 
 // Keep takes further bytes, and makes the whole charge a lasting one, such as that of a stream. After ErrFull, it is as before.
 // Without further bytes, it fails only for a closed client.
-func (c *Charge) Keep(bytes int64) error {
+func (c *Charge) Keep(bytes int64) error { return c.keep(bytes, lastingShare) }
+
+// KeepLarge is Keep within the share of large clients. It is for memory that a client can take without any permission.
+func (c *Charge) KeepLarge(bytes int64) error { return c.keep(bytes, largeShare) }
+
+func (c *Charge) keep(bytes, eighths int64) error {
 	return c.change(func(b *Budget) error {
-		if bytes > 0 && b.used-b.idle+bytes > b.share(lastingShare) {
+		if bytes > 0 && b.used-b.idle+bytes > b.share(eighths) {
 			return ErrFull
 		}
 		c.count(-c.held, c.held+bytes)

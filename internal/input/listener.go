@@ -3,6 +3,7 @@ package input
 import (
 	"context"
 	"crypto/tls"
+	"math"
 	"net"
 	"net/http"
 	"sync"
@@ -28,6 +29,8 @@ type Listener struct {
 	Most int
 
 	bytes, maxHeader int64
+	// tls is nil without TLS.
+	tls *tls.Config
 
 	// mu guards the fields below. They are used only with Most.
 	mu sync.Mutex
@@ -36,13 +39,15 @@ type Listener struct {
 	busy      int
 }
 
-// Prepare sets up a server that has its TLSConfig and its MaxHeaderBytes, and will serve the listener.
+// Prepare sets up a server that has its TLSConfig and its MaxHeaderBytes. Pass the listener to its Serve, not to ServeTLS: the listener
+// adds TLS itself, because it has to see the frames of HTTP/2.
 func (l *Listener) Prepare(server *http.Server) {
 	l.bytes = connectionBytes
-	if server.TLSConfig != nil {
+	l.tls = server.TLSConfig
+	if l.tls != nil {
 		l.bytes += tlsBytes
 	}
-	l.maxHeader = int64(server.MaxHeaderBytes)
+	l.maxHeader = int64(min(server.MaxHeaderBytes, math.MaxInt32))
 	l.idleSince = make(map[*Conn]time.Time)
 
 	if server.HTTP2 == nil {
@@ -51,8 +56,8 @@ func (l *Listener) Prepare(server *http.Server) {
 	server.HTTP2.MaxReadFrameSize = maxFrame
 	server.HTTP2.MaxReceiveBufferPerStream = StreamWindow
 	server.ConnContext = func(ctx context.Context, conn net.Conn) context.Context {
-		if secure, ok := conn.(*tls.Conn); ok {
-			conn = secure.NetConn()
+		if secure, ok := conn.(*secureConn); ok {
+			conn = secure.inner
 		}
 		return context.WithValue(ctx, connKey{}, conn)
 	}
@@ -60,6 +65,17 @@ func (l *Listener) Prepare(server *http.Server) {
 
 // Accept implements net.Listener. It closes the connections for which there is no room.
 func (l *Listener) Accept() (net.Conn, error) {
+	c, err := l.acceptWithRoom()
+	if err != nil {
+		return nil, err
+	}
+	if l.tls != nil {
+		return &secureConn{Conn: tls.Server(c, l.tls), inner: c}, nil
+	}
+	return c, nil
+}
+
+func (l *Listener) acceptWithRoom() (*Conn, error) {
 	for {
 		raw, err := l.Listener.Accept()
 		if err != nil {
@@ -70,9 +86,10 @@ func (l *Listener) Accept() (net.Conn, error) {
 		c.client = l.Budget.NewClient(c)
 		c.charge = c.client.NewCharge()
 		c.headers = c.client.NewCharge()
-		blocked := l.Budget.NewClient(c)
-		blocked.Wait()
-		c.unsent = blocked.NewCharge()
+		c.blocked = l.Budget.NewClient(c)
+		c.blocked.Wait()
+		c.unsent = c.blocked.NewCharge()
+		c.frames = frames{maxHeader: l.maxHeader, buffers: c.client.NewCharge(), idle: c.blocked.NewCharge()}
 		c.client.Wait()
 		if l.Most > 0 {
 			l.replaceOldest(c)
@@ -151,9 +168,11 @@ func (l *Listener) forget(c *Conn) {
 type Conn struct {
 	net.Conn
 	listener *Listener
-	client   *budget.Client
+	// client is idle while the connection has no request. blocked is always idle, and has what the other side holds up.
+	client, blocked *budget.Client
 	// headers is for what has arrived of the next request, and unsent for the responses behind a write.
 	charge, headers, unsent budget.Charge
+	frames                  frames
 
 	mu       sync.Mutex
 	requests int
@@ -214,21 +233,30 @@ func (c *Conn) Leave() {
 // freeHeader is the part of a request that fits into the buffers of its connection.
 const freeHeader = 4 << 10
 
-// Read implements net.Conn. It charges headers while they arrive, because no handler sees them before they are complete.
+// Read implements net.Conn.
 func (c *Conn) Read(p []byte) (int, error) {
 	n, err := c.Conn.Read(p)
+	c.noteArrived(n)
+	if c.listener.tls == nil {
+		c.frames.follow(p[:n])
+	}
+	return n, err
+}
 
+// noteArrived charges what arrives before a request, such as the handshake of TLS and the headers of HTTP/1.1. No handler sees them before
+// they are complete.
+func (c *Conn) noteArrived(n int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	if c.requests > 0 || c.arrived > c.listener.maxHeader {
-		return n, err
+		return
 	}
 	before := max(c.arrived, freeHeader)
 	c.arrived += int64(n)
 	if c.arrived > before {
 		c.headers.Force(2 * (min(c.arrived, freeHeader+c.listener.maxHeader) - before))
 	}
-	return n, err
 }
 
 // Write implements net.Conn.
@@ -273,6 +301,7 @@ func (c *Conn) Close() error {
 	err := c.Conn.Close()
 	c.listener.forget(c)
 	c.client.Close()
+	c.blocked.Close()
 	c.charge.Release()
 	return err
 }

@@ -90,7 +90,22 @@ func (q *Request) Begin(b *budget.Budget, w http.ResponseWriter, r *http.Request
 // BytesOf returns the memory of a running request without its body.
 func BytesOf(r *http.Request) int64 {
 	const uriCopies = 3 // the text, the URL, and the parameters
-	return requestBytes + uriCopies*int64(len(r.RequestURI)) + HeaderBytes(r.Header)
+	return requestBytes + uriCopies*int64(len(r.RequestURI)) + HeaderBytes(r.Header) + trailerBytes(r)
+}
+
+// trailerBytes returns the most memory of a request's trailers. If it announces any, a server of HTTP/2 keeps all that arrive.
+func trailerBytes(r *http.Request) int64 {
+	if r.Trailer == nil || r.ProtoMajor == 1 {
+		return 0
+	}
+	var bytes int64
+	for name := range r.Trailer {
+		bytes += headerBytes + int64(len(name))
+	}
+	if c := ConnOf(r); c != nil {
+		bytes += c.listener.maxHeader + headerBytes*http.DefaultMaxHeaderValueCount
+	}
+	return bytes
 }
 
 // HeaderBytes returns the memory of headers, with one copy of their map.
