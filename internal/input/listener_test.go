@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 	"crypto/tls"
 	"crypto/x509"
+	"encoding/binary"
 	"io"
 	"log"
 	"math/big"
@@ -19,9 +20,6 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
-
-	"golang.org/x/net/http2"
-	"golang.org/x/net/http2/hpack"
 
 	"github.com/cajun-go/cajun/internal/budget"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
@@ -173,14 +171,14 @@ type peer struct {
 // beginRequest returns a connection whose stream 1 is a running request. It announces a trailer if more says so.
 func (s *site) beginRequest(more ...string) *peer {
 	p := &peer{conn: s.dial("h2")}
-	_, _ = io.WriteString(p.conn, http2.ClientPreface)
+	_, _ = io.WriteString(p.conn, preface)
 	s.clients.Go(func() {
 		for buffer := make([]byte, 512); !p.isClosed.Load(); {
 			_, err := p.conn.Read(buffer)
 			p.isClosed.Store(err != nil)
 		}
 	})
-	_ = http2.NewFramer(p.conn, nil).WriteSettings()
+	_, _ = p.conn.Write(encodeFrame(typeSettings, 0, 0, nil))
 	p.send(1, requestBlock(more...), true)
 	synctest.Wait()
 	return p
@@ -188,25 +186,51 @@ func (s *site) beginRequest(more ...string) *peer {
 
 // send sends a block in as few frames as possible. It also ends a stream that has begun before.
 func (p *peer) send(stream uint32, block []byte, isEnded bool) {
-	framer := http2.NewFramer(p.conn, nil)
-	parts := slices.Collect(slices.Chunk(block, maxFrame))
-	for i, part := range parts {
-		isLast := isEnded && i == len(parts)-1
-		if i == 0 {
-			isTrailer := !bytes.HasPrefix(block, requestBlock())
-			_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: stream, BlockFragment: part, EndHeaders: isLast, EndStream: isTrailer})
-		} else {
-			_ = framer.WriteContinuation(stream, isLast, part)
+	kind, flags := byte(typeHeaders), byte(0)
+	if isTrailer := !bytes.HasPrefix(block, requestBlock()); isTrailer {
+		flags = flagEndStream
+	}
+	for len(block) > 0 {
+		part := block[:min(len(block), maxFrame)]
+		block = block[len(part):]
+		if isEnded && len(block) == 0 {
+			flags |= flagEndHeaders
 		}
+		_, _ = p.conn.Write(encodeFrame(kind, flags, stream, part))
+		kind, flags = typeContinuation, 0
 	}
 }
 
-func encodeBlock(fields ...string) []byte {
-	var block bytes.Buffer
-	for field := range slices.Chunk(fields, 2) {
-		_ = hpack.NewEncoder(&block).WriteField(hpack.HeaderField{Name: field[0], Value: field[1], Sensitive: true})
+// The tests encode HTTP/2 themselves, because users would have to download a module that they import.
+const (
+	typeData      = 0x0
+	typeSettings  = 0x4
+	flagEndStream = 0x1
+)
+
+func encodeFrame(kind, flags byte, stream uint32, payload []byte) []byte {
+	head := append(binary.BigEndian.AppendUint32(nil, uint32(len(payload)))[1:], kind, flags)
+	return append(binary.BigEndian.AppendUint32(head, stream), payload...)
+}
+
+// encodeBlock returns literal fields of HPACK. It compresses only texts of the digit 0, whose Huffman code is five zero bits.
+func encodeBlock(fields ...string) (block []byte) {
+	const literal, huffman, mostInPrefix = 0x00, 0x80, 0x7f
+	for i, text := range fields {
+		if i%2 == 0 {
+			block = append(block, literal)
+		}
+		var form byte
+		if strings.Trim(text, "0") == "" && len(text)%8 == 0 {
+			form, text = huffman, strings.Repeat("\x00", len(text)/8*5)
+		}
+		block = append(block, form|byte(min(len(text), mostInPrefix)))
+		if len(text) >= mostInPrefix {
+			block = binary.AppendUvarint(block, uint64(len(text)-mostInPrefix))
+		}
+		block = append(block, text...)
 	}
-	return block.Bytes()
+	return block
 }
 
 func requestBlock(more ...string) []byte {
@@ -352,21 +376,19 @@ func TestOrdinaryClientsKeepTheirConnection(t *testing.T) {
 }
 
 func TestFramesInAnyPieces(t *testing.T) {
-	var sent bytes.Buffer
-	sent.WriteString(http2.ClientPreface)
-	framer := http2.NewFramer(&sent, nil)
-	_ = framer.WriteSettings()
-	_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: 1, BlockFragment: make([]byte, 5000)})
-	_ = framer.WriteContinuation(1, true, nil)
-	_ = framer.WriteData(1, false, make([]byte, 6000))
-	_ = framer.WriteHeaders(http2.HeadersFrameParam{StreamID: 3})
-	_ = framer.WriteContinuation(3, false, make([]byte, 100))
+	sent := slices.Concat([]byte(preface),
+		encodeFrame(typeSettings, 0, 0, nil),
+		encodeFrame(typeHeaders, 0, 1, make([]byte, 5000)),
+		encodeFrame(typeContinuation, flagEndHeaders, 1, nil),
+		encodeFrame(typeData, 0, 1, make([]byte, 6000)),
+		encodeFrame(typeHeaders, 0, 3, nil),
+		encodeFrame(typeContinuation, 0, 3, make([]byte, 100)))
 
-	for _, size := range []int{1, 2, 7, 9, 25, 4096, sent.Len()} {
+	for _, size := range []int{1, 2, 7, 9, 25, 4096, len(sent)} {
 		b := budget.New(func() budget.Room { return budget.Room{Bytes: testRoom} })
 		connection, blocked := b.NewClient(nil), b.NewClient(nil)
 		f := frames{maxHeader: testMaxHeader, buffers: connection.NewCharge(), idle: blocked.NewCharge()}
-		for piece := range slices.Chunk(sent.Bytes(), size) {
+		for piece := range slices.Chunk(sent, size) {
 			f.follow(piece)
 		}
 		if connection.Held() != 6000-freeHeader+2*5000 || blocked.Held() != 100*(2+fieldBytes) {
