@@ -10,6 +10,7 @@ import (
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/cluster/member"
 	"github.com/cajun-go/cajun/internal/mono"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/actor/slots"
@@ -43,6 +44,7 @@ func New(c Config) *System {
 		places:  process.NewPlaces(), marks: maphash.MakeSeed(),
 		waits: waits{of: make(map[waiter][]*Wait), sharing: make(map[*Wait]*Scope), searches: make(slots.Slots, maxSearches)}}
 	n.handovers.init(n)
+	n.keysArrived = sleep.NewBell()
 	n.inbound = rpc.Chain(c.Inbound, invokeHandler)
 	n.waiters.New = func() any { return rpc.NewWaiter() }
 	if c.Metrics != nil {
@@ -65,6 +67,7 @@ func New(c Config) *System {
 	for _, k := range c.Kinds {
 		k.measure(c.Metrics)
 		k.expectDelivery(c.Delivery)
+		k.overdueArrived = sleep.NewBell()
 	}
 	return sys
 }

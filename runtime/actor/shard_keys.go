@@ -2,6 +2,7 @@ package actor
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/sleep"
@@ -10,18 +11,12 @@ import (
 
 // This file lets the state store delete the expired idempotency keys of the node's shards.
 
-// pruneInterval is the time between two looks for shards that are due. A look does not ask the store. The first one comes after
-// firstPruning, because some nodes never get old.
-const pruneInterval, firstPruning = 15 * time.Minute, time.Minute
+// pruneInterval is the time between two looks for shards that are due. A look does not ask the store.
+const pruneInterval = 15 * time.Minute
 
 // keepPruning calls PruneKeys until the node stops.
 func (sys *System) keepPruning() {
-	for pause := firstPruning; sleep.For(sys.Context, pause); {
-		pause = pruneInterval
-		if sys.pruneAllKeys(sys.Context) != nil {
-			pause = upkeepRetry
-		}
-	}
+	keepRounds(sys.Context, pruneInterval, sys.keysArrived, func(bool) error { return sys.pruneAllKeys(sys.Context) })
 }
 
 // PruneKeys makes the passes that are due. They run one after the other, so they use one connection of the store.
@@ -40,11 +35,11 @@ func (sys *System) pruneAllKeys(ctx context.Context) (failure error) {
 	}
 	defer sys.pruning.Release()
 
-	for _, h := range sys.Kinds {
-		for s := range h.served {
-			if err := s.pruneKeys(ctx); err != nil {
-				failure = err
-			}
+	shards := slices.Collect(sys.shards)
+	sys.sortForRound(shards)
+	for _, s := range shards {
+		if err := s.pruneKeys(ctx); err != nil {
+			failure = err
 		}
 	}
 	if ctx.Err() != nil {

@@ -63,6 +63,7 @@ func (s *Shard) takeOver() {
 	}
 	if s.ctx.Err() == nil {
 		s.outbox.Start()
+		s.requestRounds()
 	}
 	if hasTrouble {
 		s.node.Tasks.Go(func() {
@@ -82,6 +83,9 @@ func (s *Shard) resumeAgenda() (hasTrouble bool) {
 	for e, err := range s.storedAgenda {
 		if err != nil || attempts > 0 {
 			s.node.Stalled.Note(task, err)
+		}
+		if s.isDueForUpkeep(e.Agenda) {
+			s.hasOverdue.Store(true)
 		}
 		switch {
 		case s.ctx.Err() != nil:

@@ -3,10 +3,10 @@ package actor
 import (
 	"cmp"
 	"context"
+	"slices"
 	"sync"
 	"time"
 
-	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/internal/stall"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
@@ -20,13 +20,10 @@ import (
 
 const (
 	// upkeepInterval is the time between two searches for actors whose lifetime has ended. Kinds with a short ttl are
-	// searched more often, but not more often than minUpkeepInterval.
-	upkeepInterval    = time.Hour
-	minUpkeepInterval = 10 * time.Second
+	// searched more often.
+	upkeepInterval = time.Hour
 	// upkeepsPerTTL is the number of searches per ttl.
 	upkeepsPerTTL = 16
-	// upkeepRetry is the longest pause after a failed search or pruning, so that a short outage does not count as a long one.
-	upkeepRetry = time.Minute
 )
 
 // keepUp searches the shards of a kind for actors whose lifetime has ended, until the node stops. These are actors that
@@ -35,17 +32,17 @@ const (
 func (sys *System) keepUp(h *Hosted) {
 	interval := upkeepInterval
 	if h.ttl > 0 {
-		interval = min(max(h.ttl/upkeepsPerTTL, minUpkeepInterval), interval)
+		interval = min(max(h.ttl/upkeepsPerTTL, roundPause), interval)
 	}
-	for pause := interval; sleep.For(sys.Context, pause); {
-		err := sys.search(h)
-		sys.Stalled.Note(stall.Task{Work: stall.Expiry, Subject: h.Spec().Name}, err)
-
-		pause = interval
-		if err != nil {
-			pause = min(interval, upkeepRetry)
+	keepRounds(sys.Context, interval, h.overdueArrived, func(isRegular bool) (err error) {
+		if isRegular {
+			err = sys.search(h)
+		} else {
+			err = sys.searchIn(slices.DeleteFunc(slices.Collect(h.served), func(s *Shard) bool { return !s.hasOverdue.Load() }))
 		}
-	}
+		sys.Stalled.Note(stall.Task{Work: stall.Expiry, Subject: h.Spec().Name}, err)
+		return err
+	})
 }
 
 // KeepUp is like keepUp, but it searches the shards of all kinds now, and once. It also calls PruneKeys.
@@ -57,25 +54,41 @@ func (sys *System) KeepUp() {
 }
 
 // search starts the upkeep of the actors of a kind whose lifetime has ended. It returns the first error of the store.
-func (sys *System) search(h *Hosted) (failure error) {
+func (sys *System) search(h *Hosted) error {
+	var shards []*Shard
 	for from, more := uint32(0), true; more; {
 		ctx, cancel := context.WithTimeout(sys.Context, loadTimeout)
-		shards, err := sys.State.AgendaShards(ctx, h.identity, from, agenda.Page)
+		numbers, err := sys.State.AgendaShards(ctx, h.identity, from, agenda.Page)
 		cancel()
 		if err != nil {
 			sys.Logger.Debug("the agendas of a kind cannot be read; trying again later", "kind", h.identity, "error", err)
 			return err
 		}
-		for _, number := range shards {
+		for _, number := range numbers {
 			from = number + 1
 			if s := h.Shard(number); s != nil {
-				err := s.keepUp(nil)
-				failure = cmp.Or(failure, err)
+				shards = append(shards, s)
 			}
 		}
-		more = len(shards) == agenda.Page
+		more = len(numbers) == agenda.Page
+	}
+	return sys.searchIn(shards)
+}
+
+// searchIn is search for some shards, which it reorders.
+func (sys *System) searchIn(shards []*Shard) (failure error) {
+	sys.sortForRound(shards)
+	for _, s := range shards {
+		s.hasOverdue.Store(false)
+		err := s.keepUp(nil)
+		failure = cmp.Or(failure, err)
 	}
 	return failure
+}
+
+// isDueForUpkeep reports whether the agenda of an actor asks for its upkeep now.
+func (s *Shard) isDueForUpkeep(a state.Agenda) bool {
+	return journal.IsUpkeep(a) && a.Due <= s.node.Clock.Now()/int64(time.Millisecond)
 }
 
 // keepUp starts the upkeep of the actors of a shard that are due for it. If wg is not nil, it waits until the results are stored.
@@ -90,7 +103,7 @@ func (s *Shard) keepUp(wg *sync.WaitGroup) error {
 				"shard", s.id.Number, "epoch", s.epoch, "error", err)
 			return err
 		}
-		if !journal.IsUpkeep(e.Agenda) || e.Agenda.Due > s.node.Clock.Now()/int64(time.Millisecond) {
+		if !s.isDueForUpkeep(e.Agenda) {
 			continue
 		}
 		if s.phase.Load() != shardServing {

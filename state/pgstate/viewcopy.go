@@ -206,34 +206,38 @@ func (v *views) noteDropped(old storedCopy) {
 // copyGrace is how long a copy stays that no node wants. So a restart during an update does not drop the indexes of administrators.
 const copyGrace = 5 * time.Minute
 
-// wish is a value of storedCopy.Wishes, and the time at which the node has first seen it.
-type wish struct {
-	count int64
-	since time.Time
-}
+// unwantedRow is followed by the ID of a copy in the name of a row of the table meta. Its value has three numbers: storedCopy.Wishes, the time
+// of the latest look, and the seconds for which nodes have seen these wishes. It is stored, because nodes may live shorter than copyGrace.
+const unwantedRow = "unwanted "
+
+// countUnwanted updates that row, and returns the seconds. A look adds at most $3, so the time in which no node runs hardly counts.
+const countUnwanted = `
+insert into {schema}.meta as m (name, value)
+values ('` + unwantedRow + `' || $1::text, convert_to(concat_ws(' ', $2::bigint, extract(epoch from now()), 0), 'UTF8'))
+on conflict (name) do update set value = (
+  select case when old[1] <> $2::bigint then excluded.value else convert_to(concat_ws(' ', old[1], extract(epoch from now()),
+    old[3] + least(greatest(extract(epoch from now())::numeric - old[2], 0), $3::float8::numeric)), 'UTF8') end
+  from cast(string_to_array(convert_from(m.value, 'UTF8'), ' ') as numeric[]) as parts (old))
+returning split_part(convert_from(value, 'UTF8'), ' ', 3)::float8`
 
 // dropUnwanted drops the copies of the node's kinds and their collections that no node has wanted for a while.
 func (v *views) dropUnwanted(ctx context.Context, c *catalog, tables []state.Table) (err error) {
-	earlier := v.wishes
-	v.wishes = make(map[string]wish)
 	remaining := len(c.copies)
 	for _, stored := range c.copies {
 		if !slices.ContainsFunc(tables, func(t state.Table) bool { return t.Kind == string(stored.Kind) }) ||
 			slices.ContainsFunc(tables, func(t state.Table) bool { return t.HasCopy && stored.Is(view.CopyFor(t)) }) {
 			continue
 		}
-		w, isKnown := earlier[stored.ID()]
-		if !isKnown || w.count != stored.Wishes {
-			w = wish{stored.Wishes, time.Now()}
-		} else if time.Since(w.since) >= v.grace {
-			failure := v.removeCopy(ctx, stored)
+		var seconds float64
+		failure := v.ask(ctx, stored, countUnwanted, []any{stored.Wishes, (2 * viewPause).Seconds()}, &seconds)
+		if failure == nil && seconds > v.grace.Seconds() {
+			failure = v.removeCopy(ctx, stored)
 			if failure == nil {
 				remaining--
 				v.noteDropped(stored)
 			}
-			err = errors.Join(err, failure)
 		}
-		v.wishes[stored.ID()] = w
+		err = errors.Join(err, failure)
 	}
 	if c.hasCopyList && remaining == 0 {
 		err = errors.Join(err, v.inTurn(ctx, v.whole, dropShared))

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
 	"github.com/cajun-go/cajun/state"
@@ -360,6 +361,27 @@ func TestViewCopyStaysWhileWanted(t *testing.T) {
 	s.putText(table, "a", "cents: 3")
 	s.want(s.db, balances+"{v}.account", "a=3 b=2")
 	s.want(s.db, balances+s.fill(table), "a=3 b=2")
+}
+
+// TestShortLivedNodesDropUnwantedCopy has nodes that look only once. Between the first two, the cluster is stopped for a day.
+func TestShortLivedNodesDropUnwantedCopy(t *testing.T) {
+	s := newSite(t)
+	table, copied := s.accounts()
+	plain := declare(t, "a.Account", "int64 cents = 1;")
+	lookAfter := func(pause time.Duration) {
+		s.db.exec("update "+s.store.schema+`.meta set value = (select convert_to(concat_ws(' ', n[1], n[2] - $1::bigint, n[3]), 'UTF8')
+			from cast(string_to_array(convert_from(value, 'UTF8'), ' ') as numeric[]) as parts (n)) where starts_with(name, 'unwanted ')`,
+			int64(pause.Seconds()))
+		s.show(plain)
+	}
+	s.show(plain)
+	lookAfter(24 * time.Hour)
+	s.wantExact(table)
+	for range copyGrace / viewPause {
+		lookAfter(viewPause)
+	}
+	s.want(s.db, balances+copied, "does not exist")
+	s.want(s.db, "select count(*)::text from "+s.store.schema+".meta where starts_with(name, 'unwanted ')", "0")
 }
 
 func TestViewCopyAfterNewLayout(t *testing.T) {

@@ -285,6 +285,7 @@ func (c *catalog) dropCopy(ctx context.Context, tx pgx.Tx, stored storedCopy) er
 	}
 	s.stopCommits(stored.CopyOf)
 	s.do(s.in("with listed as (delete from {schema}._copy_list where id = $1::text) delete from {schema}._copy_backlog where id = $1::text"), stored.ID())
+	s.do(s.in("delete from {schema}.meta where name = $1::text"), unwantedRow+stored.ID())
 	return s.err
 }
 

@@ -37,9 +37,8 @@ type views struct {
 	failed, failedBefore map[stall.Task]error
 	// hasNotedHidden is true after noteHidden.
 	hasNotedHidden bool
-	// wishes has the copies that this node does not want, by their IDs. It drops them after the time grace.
-	wishes map[string]wish
-	grace  time.Duration
+	// grace is the time after which a copy is dropped that no node wants.
+	grace time.Duration
 	// copies has those of the node's tables at the latest check.
 	copies []storedCopy
 }
