@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -88,7 +87,7 @@ func (e *effects) roomToBroadcast(m *statev1.Message) *rpc.Failure {
 	d := e.durable
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	if fail := d.tasks().RoomFor(proto.Size(m)); fail != nil {
+	if fail := d.tasks().RoomForMessage(m); fail != nil {
 		return fail
 	}
 	return d.tasks().RoomInOutbox(e.countSent())

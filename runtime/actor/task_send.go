@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"connectrpc.com/connect/v2"
-	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
@@ -109,7 +108,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		return fail
 	}
 	d.participant.Lock()
-	tooLarge := tasks.RoomFor(proto.Size(m))
+	tooLarge := tasks.RoomForMessage(m)
 	tooMany := tasks.RoomInOutbox(e.countSent())
 	d.participant.Unlock()
 	switch {

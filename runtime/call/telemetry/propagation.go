@@ -80,7 +80,8 @@ func (t *Tracer) Inject(ctx context.Context, headers map[string]string) (context
 
 	c := t.carriers.Get().(*injected)
 	t.propagator.Inject(ctx, c)
-	if c.headers[baggageHeader] != "" {
+	if members := c.headers[baggageHeader]; members != "" {
+		c.headers[baggageHeader] = sortMembers(members)
 		ctx = context.WithValue(ctx, hasBaggageKey{}, true)
 	} else if ctx.Value(hasBaggageKey{}) != nil {
 		c.Set(baggageHeader, "")
@@ -101,6 +102,16 @@ func (t *Tracer) Inject(ctx context.Context, headers map[string]string) (context
 		return ctx, nil
 	}
 	return ctx, all
+}
+
+// sortMembers gives equal baggage an equal header, which the jobs of a turn then store once. OpenTelemetry lists the members in random order.
+func sortMembers(header string) string {
+	if !strings.Contains(header, ",") {
+		return header
+	}
+	members := strings.Split(header, ",")
+	slices.Sort(members)
+	return strings.Join(members, ",")
 }
 
 // extract returns ctx with what the headers of a call carry. The evaluation of a watch gets only the trace. Its result may serve other

@@ -52,6 +52,10 @@ func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, step
 	most := step.Elements
 	bytes := step.Bytes
 	all := state.Span{From: BacklogKey(after + 1), To: BacklogKey(upTo + 1)}
+	ls := lenders{read: func(key string) ([]byte, error) {
+		found, err := t.Get(ctx, number, []string{key}, func() []string { return nil })
+		return found[key], err
+	}}
 	for q := (Query{Span: all, want: most, ahead: step.Ahead}); len(values) == 0 && !q.IsEmpty(); {
 		p, err := t.page(ctx, number, q)
 		if err != nil {
@@ -61,8 +65,12 @@ func (t *Turn) Take(ctx context.Context, number uint32, after, upTo uint64, step
 			if len(row.Name) != len(all.From) { // the key is damaged, so its position counts as missing
 				continue
 			}
-			values, last = append(values, row.Value), binary.BigEndian.Uint64([]byte(row.Name))
-			bytes -= len(row.Value)
+			element, err := ls.whole(row.Value)
+			if err != nil {
+				return nil, 0, err
+			}
+			values, last = append(values, element), binary.BigEndian.Uint64([]byte(row.Name))
+			bytes -= len(element)
 			if bytes <= 0 || len(values) == most {
 				break
 			}

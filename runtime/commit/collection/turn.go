@@ -41,6 +41,9 @@ type Turn struct {
 	// the first read behind a change.
 	result  *facts
 	applied int
+	// loans has the elements of backlogs with common ends. shared is the size of these ends and of the references to them.
+	loans  map[loanKey]*loan
+	shared int
 	// beforeWait is called before each read of the store.
 	beforeWait func()
 	// IsKept reports whether a broadcast has yet to read rows in a span of a generation. It may be nil. Such rows stay in the store
@@ -75,6 +78,7 @@ func (t *Turn) Changes() *Changes {
 	if t == nil {
 		return nil
 	}
+	t.settleLoans()
 	return t.own.orNil()
 }
 
@@ -88,7 +92,8 @@ func (t *Turn) Header(number uint32) Header {
 func (t *Turn) room(rows, bytes int, h Header) error {
 	maxRows := t.rows.limits.CollectionRows
 	maxBytes := t.rows.limits.Bytes / 4 * 3
-	if t.earlier.Rows+t.own.rows+rows > maxRows || t.earlier.Bytes+t.own.bytes+bytes > maxBytes {
+	free := min(t.shared, t.rows.limits.Bytes/8) // half of what the rows leave to the rest of the commit
+	if t.earlier.Rows+t.own.rows+rows > maxRows || t.earlier.Bytes+t.own.bytes+bytes-free > maxBytes {
 		return fmt.Errorf("%w, because a transaction changes at most %d rows with %d bytes in this state store, including the "+
 			"entries of histories: change them in several calls, or in the steps of a process", ErrLimit, maxRows, maxBytes)
 	}
@@ -98,6 +103,9 @@ func (t *Turn) room(rows, bytes int, h Header) error {
 	}
 	return nil
 }
+
+// IsFull reports whether the turn may change no further row, however small.
+func (t *Turn) IsFull() bool { return t.earlier.Rows+t.own.rows >= t.rows.limits.CollectionRows }
 
 // Put stores a row, and keeps its value. It reads nothing.
 func (t *Turn) Put(s *rowspec.Spec, key string, value []byte, now time.Time) error {

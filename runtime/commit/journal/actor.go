@@ -302,7 +302,7 @@ func (a *Actor) CheckSize(t Write) error {
 			proto.Size(&statev1.CallerRow{Replies: []*statev1.Reply{t.Reply}})
 	}
 	if size > limit || record > MaxTurn {
-		return tooLarge(size, limit, size-others <= limit && record <= MaxTurn)
+		return withHeaders(tooLarge(size, limit, size-others <= limit && record <= MaxTurn), t.Changes)
 	}
 	if len(t.With)+len(t.Others) == 0 && t.Rows == nil {
 		return nil
@@ -315,7 +315,7 @@ func (a *Actor) CheckSize(t Write) error {
 	rows := len(t.Changes) + c.RowCount() + 1 + a.stateRows(t.state) // one more for the reply
 	size += birthBytes + a.lastNumbersBytes(t) + a.sweepBytes(t) + a.summaryBytes(t) + a.recordedBytes()
 	own := Size{Commits: 1, Rows: rows, Bytes: size}.Plus(sizeOfRows(t.Rows)).Plus(a.sizeOfRepacking(&t))
-	return checkTogether(a.shard.Journal.store.Limits(), a.id(), own, slices.Concat(t.With, t.Others))
+	return withHeaders(checkTogether(a.shard.Journal.store.Limits(), a.id(), own, slices.Concat(t.With, t.Others)), t.Changes)
 }
 
 // Position returns a number that changes whenever the actor gets another turn. Prepared turns count when they are

@@ -164,7 +164,7 @@ func (a *Actor) noteValues(before collection.Headers, c *collection.Changes) {
 
 // valueInRow is ValueOf for an encoded row.
 func valueInRow(encoded []byte) (collection.ValueID, bool) {
-	row, _ := DecodeTask(encoded) // a damaged row never runs
+	row, _ := DecodeTask(collection.WithoutBorrowed(encoded)) // a damaged row never runs
 	v, ok := ValueOf(row)
 	return v.ValueID, ok
 }

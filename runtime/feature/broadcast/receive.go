@@ -150,7 +150,7 @@ func (r *Request) Accept(a feature.Actor, id uint64, callID string) (none journa
 	}
 	full := tasks.RoomInInbox(0)
 	if full == nil {
-		full = tasks.RoomFor(proto.Size(row.GetMessage()))
+		full = tasks.RoomForMessage(row.GetMessage())
 	}
 	if full == nil {
 		return journal.PutInbox(tasks.NextNumber(), row), nil

@@ -76,7 +76,7 @@ func (r tasks) enqueue(t *Turn, rules *statev1.QueueRules, m *statev1.Message, f
 	if fail := r.roomInQueue(t.Changes, rules, m.GetMethod()); fail != nil && !from.HoldsMany {
 		return fail
 	}
-	if fail := storedtask.CheckItem(proto.Size(m)); fail != nil {
+	if fail := storedtask.CheckMessage(m); fail != nil {
 		return fail
 	}
 	row := &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
@@ -123,7 +123,7 @@ func (r tasks) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask)
 		t.Changes = append(t.Changes, journal.PutFront(r.NextNumber(), row))
 		return nil
 	}
-	value, err := proto.Marshal(row)
+	own, end, err := encodeElement(row, r.Journal.ClusterVersion())
 	if err != nil {
 		return rpc.Unreadable(err)
 	}
@@ -133,8 +133,12 @@ func (r tasks) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask)
 	if t.Rows == nil {
 		t.Rows = r.Journal.BeginRows(nil) // an addition reads nothing
 	}
-	if err := t.Rows.Push(collection.BacklogOf(method), next.GetAdded(), value); err != nil {
-		return rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the message was not added to the queue for %s, whose elements count as rows: %v", method, err)
+	if err := t.Rows.PushShared(collection.BacklogOf(method), next.GetAdded(), own, end); err != nil {
+		fail := rpc.Exceeded(cajunv1.Limit_LIMIT_SIZE, "the message was not added to the queue for %s, whose elements count as rows: %v", method, err)
+		if !t.Rows.IsFull() {
+			fail.Message += journal.AboutHeaders(row.GetMessage())
+		}
+		return fail
 	}
 	t.Changes = t.Changes.WithQueue(method, next)
 	return nil

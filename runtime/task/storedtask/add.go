@@ -1,8 +1,6 @@
 package storedtask
 
 import (
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/link"
@@ -40,7 +38,7 @@ func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none
 
 // newInboxRow returns the number and the row of a message for the actor itself, if there is room for it.
 func (r Rules) newInboxRow(m *statev1.Message, from Origin) (uint64, *statev1.StoredTask, *rpc.Failure) {
-	if fail := r.RoomFor(proto.Size(m)); fail != nil {
+	if fail := r.RoomForMessage(m); fail != nil {
 		return 0, nil, fail
 	}
 	if fail := r.RoomInInbox(len(from.Pending)); fail != nil {

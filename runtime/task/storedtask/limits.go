@@ -1,6 +1,9 @@
 package storedtask
 
 import (
+	"google.golang.org/protobuf/proto"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -25,19 +28,35 @@ const (
 
 // RoomFor refuses a row of this size that is too large, or would make too much of what the actor has to be loaded with.
 func (r Rules) RoomFor(size int) *rpc.Failure {
-	if fail := CheckItem(size); fail != nil {
+	if fail := checkItem(size); fail != nil {
 		return fail
 	}
 	if have := r.Journal.Counts().Bytes; have+size > MaxPending {
 		return rpc.Exceeded(cajunv1.Limit_LIMIT_MESSAGES,
-			"the messages, timers and processes of %s take %d bytes, and at most %d are taken: store the bulk elsewhere, and see "+
-				"DeadLetters for what fails", r.Kind, have, MaxPending)
+			"the messages, timers and processes of %s take %d bytes with their headers, and at most %d are taken: store the bulk "+
+				"elsewhere, and see DeadLetters for what fails", r.Kind, have, MaxPending)
 	}
 	return nil
 }
 
-// CheckItem refuses a row that is too large.
-func CheckItem(size int) *rpc.Failure {
+// RoomForMessage is RoomFor for the row of a message or a timer.
+func (r Rules) RoomForMessage(m *statev1.Message) *rpc.Failure {
+	return withHeaders(r.RoomFor(proto.Size(m)), m)
+}
+
+// CheckMessage refuses a message that is too large.
+func CheckMessage(m *statev1.Message) *rpc.Failure { return withHeaders(checkItem(proto.Size(m)), m) }
+
+// withHeaders names the headers of a message in a new failure about its size, which may be nil.
+func withHeaders(fail *rpc.Failure, m *statev1.Message) *rpc.Failure {
+	if fail != nil {
+		fail.Message += journal.AboutHeaders(m)
+	}
+	return fail
+}
+
+// checkItem refuses a row that is too large.
+func checkItem(size int) *rpc.Failure {
 	if size <= journal.MaxItem {
 		return nil
 	}

@@ -31,7 +31,7 @@ func (r Rules) timerAfterTick(name string, current Attempt) *statev1.StoredTask 
 
 // setTimer is AddOwn for a message that sets a timer. A timer that replaces another one needs no room.
 func (r Rules) setTimer(m *statev1.Message, from Origin) (none journal.Change, _ *rpc.Failure) {
-	if fail := r.RoomFor(proto.Size(m)); fail != nil {
+	if fail := r.RoomForMessage(m); fail != nil {
 		return none, fail
 	}
 	name := m.GetTimer()

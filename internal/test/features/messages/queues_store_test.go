@@ -158,7 +158,8 @@ func workOffWithKill(w workers) {
 	w.pause(w.worker.Strict)
 	w.fill(strict, 5001, 5600)
 	w.Must(cajun.QueueOf(w.worker.Strict).Clear(w.TB.Context()))
-	w.fill(strict, 1, 1500)
+	w.fill(strict, 1, 1270)
+	w.fillIn(withBaggage(w.Context(), "a"), 1271, 1500)
 	for _, n := range span(1501, 1520) {
 		w.Must(w.worker.Strict(w.TB.Context(), &queuesv1.Job{Number: n, Padding: make([]byte, 110<<10)}))
 	}
