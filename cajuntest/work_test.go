@@ -301,7 +301,7 @@ func TestLateRetries(t *testing.T) {
 func TestStartsThatWaitForRoom(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		p := newPlant(t, memstate.New())
-		p.send(jam, "one", 0)
+		p.check(jam.Send(t.Context(), cajun.NewPid(p.Node(0), mills, "one"), new(number))) // of another sender, so that it blocks no start
 		p.Advance(time.Hour)
 		for range cajun.MaxProcesses {
 			p.send(waits, "one", int64(day))

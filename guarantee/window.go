@@ -11,7 +11,7 @@ import (
 const MaxOutstanding = 64
 
 // MaxOpen limits the calls that a caller excepts from its watermark. A shard excepts the messages to one actor that
-// have failed and are retried.
+// have failed and are retried, and those that wait for them.
 const MaxOpen = 1024
 
 // Verdict is the result of looking up a call in a Window.

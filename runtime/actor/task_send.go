@@ -80,7 +80,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		return e.cancelProcesses(c, o.Request)
 	}
 
-	skipsOutbox := isForItself && !isEndless && (o.Task.Kind != link.TaskAccept || !e.sendsToItself())
+	skipsOutbox := isForItself && !isEndless && (o.Task.Kind != link.TaskAccept || !e.sendsToItself(m))
 	if skipsOutbox {
 		method := a.shard.kind.methods[m.GetMethod()]
 		if method != nil {
@@ -109,7 +109,7 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	}
 	d.participant.Lock()
 	tooLarge := tasks.RoomForMessage(m)
-	tooMany := tasks.RoomInOutbox(e.countSent())
+	tooMany := tasks.RoomToSend(m, e.countSent())
 	d.participant.Unlock()
 	switch {
 	case tooLarge != nil:
@@ -144,12 +144,16 @@ func (e *effects) send(out *outbox.Outbox, to rpc.ActorID, m *statev1.Message) {
 }
 
 // sendsToItself reports whether an earlier message that is on its way may be for the actor itself: a broadcast to its kind, or a message
-// that follows one. A further message to itself then takes the same way, so that it does not pass these. e.mu is held.
-func (e *effects) sendsToItself() bool {
+// that has followed one, even as a dead letter. The next message to itself then takes the same way, so that it does not pass these.
+// e.mu is held.
+func (e *effects) sendsToItself(next *statev1.Message) bool {
 	invariant.Held(&e.mu)
 
-	a := e.durable.activation
-	return e.sends(a.isAddressedBy) || e.durable.hasInOutbox(a.isAddressedBy)
+	d := e.durable
+	d.participant.Lock()
+	followsLetter := d.journal.LetterTo(next) != 0
+	d.participant.Unlock()
+	return followsLetter || e.sends(d.activation.isAddressedBy) || d.hasInOutbox(d.activation.isAddressedBy)
 }
 
 // isAddressedBy reports whether a message is for the actor, or is a broadcast to its kind.
@@ -250,7 +254,7 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 		timeout = 0
 	}
 	failed := attempt.FailureOf(fail, timeout)
-	failed.IsFinal = latest.Reason == rpc.GivenUp
+	failed.IsFinal = latest.EndsRetries()
 	failed.Abandoned = latest.HasHung()
 	return failed
 }

@@ -188,7 +188,7 @@ func describeDeadLetter(of state.Actor, row *statev1.StoredTask) *adminv1.DeadLe
 		Kind: of.Shard.Kind, Key: of.Key, Id: row.GetSequence(), ToKind: m.GetKind(), ToKey: m.GetKey(), Method: m.GetMethod(),
 		Error: retry.GetReason(), Attempts: retry.GetAttempts(), Since: timestamppb.New(time.UnixMilli(row.GetSince())),
 		NextAttempt: timestampOfNanos(retry.GetRetryNanos()), MaybeExecuted: isUnanswered, BlocksQueue: retry.GetBlocks(),
-		IsProcess: isProcess(row),
+		BlocksSender: journal.BlocksSender(row), IsProcess: isProcess(row),
 	}
 }
 

@@ -46,6 +46,8 @@ const (
 	PassedSize
 	PassedMessages
 	PassedTimers
+	// FinalError means that the handler of stored work has marked its error as final.
+	FinalError
 
 	// The local reasons do not leave their node.
 

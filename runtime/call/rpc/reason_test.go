@@ -15,7 +15,8 @@ import (
 func TestReasonsSurviveFrames(t *testing.T) {
 	// Running nodes rely on these numbers.
 	numbers := map[Reason]uint32{NoReason: 1, Conflict: 2, NoPreview: 3, FirstInQuarantine: 4, Hung: 5, GivenUp: 6, Deadlock: 7, StoreFull: 8,
-		HeldCalls: 9, StreamsFull: 10, WatchesFull: 11, NodeBusy: 12, PassedSize: 13, PassedMessages: 14, PassedTimers: 15}
+		HeldCalls: 9, StreamsFull: 10, WatchesFull: 11, NodeBusy: 12, PassedSize: 13, PassedMessages: 14, PassedTimers: 15,
+		FinalError: 16}
 
 	for reason := range CallerLeft + 1 {
 		want := reason

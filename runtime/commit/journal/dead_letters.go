@@ -53,11 +53,14 @@ type deadLetters struct {
 	resident sequences
 	// retried is the number of those that are retried, and stopped of those that are processes.
 	retried, stopped int
+	lines            lines
 }
 
 // replace notes that a dead letter in memory has changed. Both rows can be nil.
 func (d *deadLetters) replace(sequence uint64, old, row *statev1.StoredTask) {
 	d.resident.set(sequence, row != nil)
+	d.lines.set(sequence, old, false)
+	d.lines.set(sequence, row, true)
 	d.count(old, -1)
 	d.count(row, 1)
 }

@@ -12,19 +12,14 @@ import (
 // This file tells which of the accepted messages of an actor is next.
 
 // Accepted returns the next message to handle. This is the first message whose next attempt is due and which has no
-// earlier message from the same sender before it. If there is none, wait is the time of the next attempt in Unix
+// earlier message or retried dead letter of its sender before it. If there is none, wait is the time of the next attempt in Unix
 // nanoseconds, or 0 for never.
 func (it *items) Accepted(now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {
-	blocked := make(map[string]bool) // senders
-	for sequence, row := range it.Received {
-		if blocked[row.GetSender()] {
-			continue
-		}
+	for sequence, row := range it.firstOfLines {
 		retry := row.GetRetry().GetRetryNanos()
 		if retry <= now {
 			return sequence, row, 0
 		}
-		blocked[row.GetSender()] = true
 		if wait == 0 || retry < wait {
 			wait = retry
 		}
@@ -51,11 +46,9 @@ func BroadcastSender(caller string, hash []byte) string {
 	return caller + "/" + hex.EncodeToString(hash)
 }
 
-// MessageSenders returns the senders of the accepted broadcasts and of the accepted messages of one actor. caller is its shard, and number
-// its link.Task.Sender.
-func MessageSenders(caller string, number uint64) (ofBroadcasts, ofMessages string) {
-	hash := binary.BigEndian.AppendUint64(nil, number)
-	return BroadcastSender(caller+broadcastSuffix, hash), BroadcastSender(caller, hash)
+// MessageSender returns the sender of the accepted messages of an actor. caller is its shard, and number its link.Task.Sender.
+func MessageSender(caller string, number uint64) string {
+	return BroadcastSender(caller, binary.BigEndian.AppendUint64(nil, number))
 }
 
 // IsSentBy reports whether the sender of an accepted message is this caller. A shard stands for all its actors, also in broadcasts.
@@ -68,16 +61,8 @@ func IsSentBy(sender, caller string) bool {
 }
 
 func (it *items) firstUnhandled(counts func(sender string) bool) uint64 {
-	if len(it.inbox) == 0 {
-		return 0
-	}
-	failed := make(map[string]bool) // senders
-	for sequence, row := range it.Received {
-		switch {
-		case failed[row.GetSender()], !counts(row.GetSender()):
-		case HasFailed(row.GetRetry()):
-			failed[row.GetSender()] = true
-		default:
+	for sequence, row := range it.firstOfLines {
+		if counts(row.GetSender()) && !HasFailed(row.GetRetry()) {
 			return sequence
 		}
 	}

@@ -72,6 +72,11 @@ func (a *Actor) HasPast() bool {
 	return a.items.HasPast()
 }
 
+func (a *Actor) HasMessageOf(sender, key string) bool {
+	a.assertLocked()
+	return a.items.HasMessageOf(sender, key)
+}
+
 func (a *Actor) Hold() *statev1.Hold {
 	a.assertLocked()
 	return a.items.Hold()
@@ -130,6 +135,21 @@ func (a *Actor) LeftoverProcess(q *Queue) uint64 {
 func (a *Actor) MayHaveArchivedProcesses() bool {
 	a.assertLocked()
 	return a.items.MayHaveArchivedProcesses()
+}
+
+func (a *Actor) LetterBeforeSent() uint64 {
+	a.assertLocked()
+	return a.items.LetterBeforeSent()
+}
+
+func (a *Actor) LetterOfSender(sender, key string) uint64 {
+	a.assertLocked()
+	return a.items.LetterOfSender(sender, key)
+}
+
+func (a *Actor) LetterTo(m *statev1.Message) uint64 {
+	a.assertLocked()
+	return a.items.LetterTo(m)
 }
 
 func (a *Actor) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {

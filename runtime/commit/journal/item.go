@@ -155,14 +155,14 @@ func (it *items) apply(c Change) {
 		return
 	}
 	it.reorder(c)
+	var old *statev1.StoredTask
 	if table := it.table(prefix); table != nil {
+		old = (*table)[numberInName(rest)]
 		*table = assignRow(it, *table, numberInName(rest), c.row)
 	}
 	switch prefix {
 	case deadRow:
-		if retry := c.row.GetRetry().GetRetryNanos(); retry != 0 {
-			it.retries(c.row.GetInbox()).set(tick{retry, rest}, it.retryOf(c.row.GetInbox()), len(it.dead))
-		}
+		it.planRetries(numberInName(rest), old)
 	case timerRow:
 		it.setTimer(rest, c.row)
 	case stepRow:
@@ -314,8 +314,8 @@ func (it *items) retries(inbox bool) *schedule {
 // meaning as for retries.
 func (it *items) retryOf(inbox bool) func(name string) int64 {
 	return func(name string) int64 {
-		if row := it.dead[numberInName(name)]; row.GetInbox() == inbox {
-			return row.GetRetry().GetRetryNanos()
+		if sequence := numberInName(name); it.dead[sequence].GetInbox() == inbox {
+			return it.retryTime(sequence)
 		}
 		return 0
 	}

@@ -191,14 +191,6 @@ func (q *Queue) Dropped() []uint64 {
 // First returns the other numbers in the front.
 func (q *Queue) First() []uint64 { return q.front[len(q.Dropped()):] }
 
-// Passed returns the number of the elements in the front that later ones do not wait for. q may be nil.
-func (q *Queue) Passed() int {
-	if q == nil {
-		return 0
-	}
-	return q.passed
-}
-
 // Backlog returns the number of the elements behind the front.
 func (q *Queue) Backlog() uint64 { return q.GetAdded() - q.GetTaken() }
 

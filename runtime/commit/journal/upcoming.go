@@ -137,17 +137,8 @@ func retryLateness(row *statev1.StoredTask, idle int64) time.Duration {
 
 // eachPlanned calls f for each item that waits for nothing but its time, with that time in Unix nanoseconds. It is 0 for at once.
 func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
-	blocked := make(map[[3]string]bool) // receivers and senders: a failed message blocks the later ones
-	first := func(queue [3]string, row *statev1.StoredTask) {
-		if !blocked[queue] {
-			blocked[queue] = true
-			f(row.GetRetry().GetRetryNanos(), row)
-		}
-	}
-	for _, m := range it.Outbox() {
-		if !m.Row.GetIsHeld() {
-			first([3]string{m.Row.GetMessage().GetKind(), m.Row.GetMessage().GetKey()}, m.Row)
-		}
+	for row := range it.firstSent {
+		f(row.GetRetry().GetRetryNanos(), row)
 	}
 	if it.hold != nil {
 		if it.hold.GetUnpacking() != nil {
@@ -155,14 +146,14 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 		}
 		return
 	}
-	for _, row := range it.Received {
-		first([3]string{2: row.GetSender()}, row)
+	for _, row := range it.firstOfLines {
+		f(row.GetRetry().GetRetryNanos(), row)
 	}
 	for _, row := range it.byName {
 		f(WakeTime(row), row)
 	}
-	for _, row := range it.dead {
-		if at := row.GetRetry().GetRetryNanos(); at != 0 {
+	for sequence, row := range it.dead {
+		if at := it.retryTime(sequence); at != 0 {
 			f(at, row)
 		}
 	}

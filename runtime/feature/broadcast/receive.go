@@ -123,12 +123,7 @@ func (r *Request) OpenKeys() (keys []string) {
 
 // FollowsAccepted reports whether a receiver has an earlier message of the same sender that waits or is retried. It then has to store this one, too.
 func (r *Request) FollowsAccepted(a feature.Actor) bool {
-	for _, row := range a.Journal().Received {
-		if row.GetSender() == r.sender {
-			return true
-		}
-	}
-	return a.Tasks().FollowsLetter(r.sender)
+	return a.Journal().HasMessageOf(r.sender, a.Tasks().Key)
 }
 
 // Accept returns the change that stores the message with the receiver of a call.
@@ -148,10 +143,7 @@ func (r *Request) Accept(a feature.Actor, id uint64, callID string) (none journa
 			return tasks.NewDeadLetter(tasks.NextNumber(), row), nil
 		}
 	}
-	full := tasks.RoomInInbox(0)
-	if full == nil {
-		full = tasks.RoomForMessage(row.GetMessage())
-	}
+	full := tasks.RoomToAccept(row, 0)
 	if full == nil {
 		return journal.PutInbox(tasks.NextNumber(), row), nil
 	}

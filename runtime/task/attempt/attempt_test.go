@@ -36,8 +36,8 @@ func TestFates(t *testing.T) {
 	}{
 		"no further attempt": {&statev1.RetryState{Attempts: 1}, GiveUp},
 		"few attempts":       {&statev1.RetryState{Attempts: maxQueuedAttempts - 1, RetryNanos: 1}, Retry},
-		"many attempts":      {&statev1.RetryState{Attempts: maxQueuedAttempts, RetryNanos: 1}, StepAside},
-		"a long time":        {&statev1.RetryState{Attempts: 1, RetryNanos: 1, HeldNanos: int64(maxQueuedTime) + 1}, StepAside},
+		"many attempts":      {&statev1.RetryState{Attempts: maxQueuedAttempts, RetryNanos: 1}, RetryAsLetter},
+		"a long time":        {&statev1.RetryState{Attempts: 1, RetryNanos: 1, HeldNanos: int64(maxQueuedTime) + 1}, RetryAsLetter},
 		"a strict order":     {&statev1.RetryState{Attempts: maxQueuedAttempts, RetryNanos: 1, Blocks: true}, Retry},
 	} {
 		if got := FateOf(c.record); got != c.want {

@@ -3,7 +3,6 @@
 //
 //   - Takeover.Before decides what happens before an attempt, because the work may be a poison message (crash.go, quarantine.go).
 //   - After decides what follows a failed one (retry.go).
-//   - Order decides which dead letters run before a later message (order.go).
 package attempt
 
 import (
@@ -25,9 +24,8 @@ import (
 const RetryPeriod = 24 * time.Hour
 
 const (
-	// maxQueuedAttempts and maxQueuedTime bound how long a failing message blocks the messages behind it. The message
-	// leaves its queue after maxQueuedAttempts attempts, or if its next attempt would begin later than maxQueuedTime after
-	// the first attempt. Time in which the receiver could not handle messages does not count.
+	// A failing message becomes a dead letter after maxQueuedAttempts attempts, or if its next attempt would begin later than
+	// maxQueuedTime after the first one. Time in which the receiver could not handle messages does not count.
 	maxQueuedAttempts = 10
 	maxQueuedTime     = time.Minute
 	// maxAbandoned is the number of abandoned attempts after which work is given up, whatever its retry policy says. Each of them
@@ -63,8 +61,6 @@ type Failure struct {
 	Crashed bool
 	// Abandoned is true if code of the attempt has not returned after its deadline. That can also be the constructor or OnActivate.
 	Abandoned bool
-	// IsExtra is true for the extra attempt of a dead letter. See Order.
-	IsExtra bool
 	// Unmarked is true if no attempt was made, because of Delivery.NeedsMark.
 	Unmarked bool
 	// AtFront is true if the message has got to the front of another node's Quarantine. The next attempt needs its whole time.
@@ -81,9 +77,6 @@ type Failure struct {
 	Blocks  bool
 	Resumed int64
 }
-
-// AlwaysCounts reports whether the failure also counts in an extra attempt.
-func (f *Failure) AlwaysCounts() bool { return f.Crashed || f.Abandoned || f.IsFinal }
 
 // EndsAbandoned reports whether the failure gives work up because its code hangs. t is the record with this failure.
 func (f *Failure) EndsAbandoned(t *statev1.RetryState) bool {
@@ -114,11 +107,6 @@ func SetRetryPolicy(m *statev1.Message, p guarantee.RetryPolicy) {
 // AddFailure returns the record t of a message's failed attempts with one more failure. It plans the next attempt,
 // or gives the message up.
 func AddFailure(clock Clock, m *statev1.Message, t *statev1.RetryState, f *Failure) *statev1.RetryState {
-	if f.IsExtra && !f.AlwaysCounts() {
-		next := Unmarked(t)
-		next.Maybe = t.GetMaybe() || f.Outcome == guarantee.MaybeExecuted
-		return next
-	}
 	if f.Waits {
 		next := Unmarked(t)
 		next.Reason, next.RetryNanos, next.Blocks = Shortened(f.Reason), clock.Now()+int64(f.Pause), f.Blocks
@@ -186,10 +174,11 @@ func Shortened(reason string) string {
 type Fate uint8
 
 const (
-	// Retry means that it runs again, and the work behind it waits.
+	// Retry means that it runs again from its place.
 	Retry Fate = iota
-	// StepAside means that it runs again as a dead letter, so that the work behind it goes on. Without room for that, it is a Retry.
-	StepAside
+	// RetryAsLetter means that it runs again as a dead letter, which operators can see and end. journal.BlocksSender tells what waits
+	// for that.
+	RetryAsLetter
 	// GiveUp means that it is a dead letter which does not run again.
 	GiveUp
 )
@@ -200,7 +189,7 @@ func FateOf(t *statev1.RetryState) Fate {
 	case t.GetRetryNanos() == 0:
 		return GiveUp
 	case !t.GetBlocks() && (t.GetAttempts() >= maxQueuedAttempts || time.Duration(t.GetHeldNanos()) > maxQueuedTime):
-		return StepAside
+		return RetryAsLetter
 	}
 	return Retry
 }
@@ -214,7 +203,7 @@ func After(clock Clock, row *statev1.StoredTask, f *Failure) (*statev1.StoredTas
 // FailureOf returns the part of a call's failure that is stored with its message. timeout is Failure.Timeout.
 func FailureOf(f *rpc.Failure, timeout time.Duration) *Failure {
 	failed := &Failure{Reason: f.Message, Outcome: f.Outcome, Cause: f, Timeout: timeout, Waits: f.IsQueueFull(),
-		Abandoned: f.HasHung(), IsFinal: f.Reason == rpc.GivenUp}
+		Abandoned: f.HasHung(), IsFinal: f.EndsRetries()}
 	failed.Pause, failed.PausesQueue = f.NamedPause()
 	return failed
 }

@@ -2,7 +2,6 @@ package outbox
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
 	"maps"
@@ -15,6 +14,7 @@ import (
 	linkv1 "github.com/cajun-go/cajun/gen/cajun/link/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/task/attempt"
 )
@@ -25,7 +25,8 @@ import (
 //  2. An attempt brings the message to one page of receivers. The page is done when each of them has stored the effect, or the message
 //     itself after a failure of its handler. So no handler stops the broadcast.
 //  3. The row then gets the position behind the page. A new owner continues there, and the receivers recognize repeats.
-//  4. The other messages of the sender to this kind keep their places before and behind the broadcast. See order.go.
+//  4. The other messages of the sender to this kind keep their places before and behind the broadcast. See order.go. A receiver whose
+//     earlier message has failed is left out until that has ended, and the page waits for it.
 
 // Everybody is the key of the receiver of broadcasts. No actor has it, because it is not UTF-8.
 const Everybody = "\xff"
@@ -106,18 +107,12 @@ func progressTo(sequence uint64, rest *statev1.Message) Update {
 		Passed: rest.GetAudience().GetPassed()}
 }
 
-// senderHash stands for the key of an actor in its broadcasts.
-func senderHash(key string) []byte {
-	sum := sha256.Sum256([]byte(key))
-	return sum[:8]
-}
-
 // SenderNumber returns the link.Task.Sender of the actor with this key.
-func SenderNumber(key string) uint64 { return binary.BigEndian.Uint64(senderHash(key)) }
+func SenderNumber(key string) uint64 { return binary.BigEndian.Uint64(journal.SenderHash(key)) }
 
 // BroadcastSender returns the name under which the receivers of its broadcasts know an actor of the shard.
 func (o *Outbox) BroadcastSender(key string) string {
-	return journal.BroadcastSender(journal.BroadcastCaller(o.ID), senderHash(key))
+	return journal.BroadcastSender(journal.BroadcastCaller(o.ID), journal.SenderHash(key))
 }
 
 // sendPage brings a broadcast to the open receivers of its page. It returns the reason if some need another attempt.
@@ -127,25 +122,73 @@ func (o *Outbox) BroadcastSender(key string) string {
 func (q *queue) sendPage(e *entry) (reason string) {
 	o := q.outbox
 	p := e.page
+	ready, skipped, awaitsFailed := q.splitPage(e)
+	p.open = skipped
+	if len(ready) > 0 {
+		reason = q.sendTo(e, ready)
+	}
+
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	e.awaitsFailed = awaitsFailed
+	if len(skipped) > 0 {
+		reason = "an earlier message to one of them has failed, and is retried until it succeeds or its dead letter is discarded"
+	}
 	if len(p.open) == 0 {
 		return ""
 	}
-	r := &linkv1.BroadcastRequest{Message: single(p.of, ""), Keys: make([]string, len(p.open)), CallSession: journal.BroadcastCaller(o.ID),
-		CallSequence: e.sequence, Sender: senderHash(q.id.sender), Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
+	for _, at := range p.open[:min(len(p.open), maxMissed)] {
+		e.missed = append(e.missed, p.keys[at])
+	}
+	return fmt.Sprintf("SendAll waits for %d of its receivers: %s", len(p.open), reason)
+}
+
+// splitPage returns the open receivers of a page that can get the broadcast, and those that have yet to get an earlier message.
+func (q *queue) splitPage(e *entry) (ready, skipped []int, awaitsFailed bool) {
+	o := q.outbox
+	o.mu.Lock()
+	defer o.mu.Unlock()
+
+	e.missed = nil
+	for _, at := range e.page.open {
+		to := rpc.ActorID{Kind: q.id.receiver.Kind, Key: e.page.keys[at]}
+		earlier := o.queues[queueID{sender: q.id.sender, receiver: to}]
+		letter := o.letterUpTo(q.id.sender, to, e.sequence)
+		switch {
+		case earlier != nil && earlier.hasBefore(e.sequence):
+			earlier.urge(e.sequence)
+			skipped = append(skipped, at)
+			awaitsFailed = awaitsFailed || !earlier.keepsPlace()
+		case letter != nil:
+			skipped = append(skipped, at)
+			awaitsFailed = awaitsFailed || letter.isRetried
+		default:
+			ready = append(ready, at)
+		}
+	}
+	return ready, skipped, awaitsFailed
+}
+
+// sendTo makes one attempt for some receivers of the page. It adds those that need another one to the open receivers, and returns why.
+func (q *queue) sendTo(e *entry, receivers []int) (reason string) {
+	o := q.outbox
+	p := e.page
+	r := &linkv1.BroadcastRequest{Message: single(p.of, ""), Keys: make([]string, len(receivers)), CallSession: journal.BroadcastCaller(o.ID),
+		CallSequence: e.sequence, Sender: journal.SenderHash(q.id.sender), Repeat: e.repeat || e.isInDoubt, Accepts: e.mayHaveRun || e.isInDoubt,
 		TimeoutNanos: int64(o.Shard.Timeout(p.of))}
 	o.mu.Lock()
 	r.Awaited = q.isAwaited()
-	e.missed = nil
 	o.mu.Unlock()
 	r.Watermark, _ = o.Sequencer.Watermark(q.id.receiver)
-	for i, at := range p.open {
+	for i, at := range receivers {
 		r.Keys[i] = p.keys[at]
 	}
-	var open []int
 	for _, f := range o.Shard.Broadcast(r) {
-		at := p.open[f.GetIndex()]
+		at := receivers[f.GetIndex()]
 		if !f.GetIsFinal() {
-			open, reason, e.isInDoubt = append(open, at), f.GetReason(), e.isInDoubt || f.GetMayHaveRun()
+			p.open = append(p.open, at)
+			reason = f.GetReason()
+			e.isInDoubt = e.isInDoubt || f.GetMayHaveRun()
 			continue
 		}
 		if p.refused == nil {
@@ -153,16 +196,7 @@ func (q *queue) sendPage(e *entry) (reason string) {
 		}
 		p.refused[at] = f.GetReason()
 	}
-	p.open = open
-	if len(open) == 0 {
-		return ""
-	}
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	for _, at := range open[:min(len(open), maxMissed)] {
-		e.missed = append(e.missed, p.keys[at])
-	}
-	return fmt.Sprintf("SendAll waits for %d of its receivers: %s", len(open), reason)
+	return reason
 }
 
 // single returns a broadcast as a message to one actor.

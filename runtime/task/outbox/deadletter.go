@@ -5,11 +5,8 @@ import (
 	"log/slog"
 	"strings"
 
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
-	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
 	"github.com/cajun-go/cajun/runtime/task/attempt"
@@ -19,44 +16,29 @@ import (
 // would fill the mailbox of a receiver.
 const maxRetrying = 4
 
-// Retry sends a dead letter again, unless it is being sent. An extra attempt that is under way becomes the retry.
+// Retry sends a dead letter again, unless it is being sent.
 func (o *Outbox) Retry(sender string, sequence uint64, row *statev1.StoredTask) {
-	to, _ := o.Shard.Receiver(row.GetMessage())
+	m := row.GetMessage()
+	t := row.GetRetry()
+	to, _ := o.Shard.Receiver(m)
+	id := queueID{sender, to, sequence}
+
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if l := o.letters[sender][to].find(sequence); l != nil && l.removal != nil {
-		return // an extra attempt has just succeeded
-	}
-
-	q := o.queues[queueID{sender, to, sequence}]
-	if q == nil {
-		q = o.newRetry(sender, sequence, row)
-	}
-	e := q.waiting[0]
-	if e.isCounted {
+	if o.queues[id] != nil {
 		return
 	}
-	e.isCounted = true
+	e := &entry{sequence: sequence, message: m, retry: t, deadLetter: row, repeat: t.GetMaybe(),
+		mayHaveRun: o.MayHaveRun(sequence, t.GetRetryNanos())}
+	q := &queue{outbox: o, id: id, waiting: []*entry{e}}
+	q.failures = 1 // so that it waits behind the queues without failures
+	o.queues[id] = q
+
 	if o.retrying == nil {
 		o.retrying = make(map[string]int)
 	}
 	o.retrying[sender]++
 	q.schedule(0)
-}
-
-// newRetry adds the queue for one attempt of a dead letter. o.mu is held.
-func (o *Outbox) newRetry(sender string, sequence uint64, row *statev1.StoredTask) *queue {
-	invariant.Held(&o.mu)
-
-	m := row.GetMessage()
-	t := row.GetRetry()
-	to, _ := o.Shard.Receiver(m)
-	e := &entry{sequence: sequence, message: m, retry: t, deadLetter: row, repeat: t.GetMaybe(),
-		mayHaveRun: o.MayHaveRun(sequence, t.GetRetryNanos())}
-	q := &queue{outbox: o, id: queueID{sender, to, sequence}, waiting: []*entry{e}}
-	q.failures = 1 // so that it waits behind the queues without failures
-	o.queues[q.id] = q
-	return q
 }
 
 // CanRetry reports whether one more dead letter of an actor may be sent again now. If it returns false, the outbox
@@ -70,67 +52,48 @@ func (o *Outbox) CanRetry(sender string) bool {
 // finishRetry stores the result of an attempt to send a dead letter again.
 func (q *queue) finishRetry(e *entry, failure *attempt.Failure) {
 	o := q.outbox
-	var row *statev1.StoredTask
 	u := Update{Changes: []journal.Change{journal.RemoveDead(e.sequence)}, DeadLetter: e.sequence}
-	u.Stored = q.leaveQuarantine(e, func() {
-		if failure == nil {
-			o.ForgetDeadLetter(q.id.sender, Reservation{q.id.receiver, e.sequence})
-			return
-		}
-		if attempt.FateOf(row.GetRetry()) == attempt.GiveUp {
-			o.mu.Lock()
-			o.removeLetter(q.id.sender, q.id.receiver, e.sequence)
-			o.mu.Unlock()
-		}
-		q.finishNumber(e.sequence, row)
-	})
-
-	o.mu.Lock()
-	isCounted := e.isCounted
+	var row *statev1.StoredTask // nil if the dead letter is removed
 	if failure != nil {
-		failure.IsExtra = !isCounted
-		row, _ = attempt.After(o.Clock, e.deadLetter, failure)
-		row.Retry.Maybe = e.repeat
-		if answer := o.failStart(e, row.GetRetry(), failure); answer != nil {
+		next, _ := attempt.After(o.Clock, e.deadLetter, failure)
+		next.Retry.Maybe = e.repeat
+		if answer := o.failStart(e, next.GetRetry(), failure); answer != nil {
 			u.Changes = append(u.Changes, answer...)
-			row, failure = nil, nil // it ends like a message that was handled
 		} else {
+			row = next
 			u.Changes[0] = journal.PutDead(e.sequence, row)
+			o.logDeadLetter(q.id.sender, row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
 		}
 	}
-	q.endRetry(e, row, &u)
-	o.mu.Unlock()
 
-	isUnchanged := failure != nil && !isCounted && proto.Equal(row.GetRetry(), e.deadLetter.GetRetry())
-	if failure != nil && (isCounted || failure.AlwaysCounts()) {
-		o.logDeadLetter(q.id.sender, row, o.callID(e.sequence), int(row.GetRetry().GetAttempts()))
-	}
-	if !isUnchanged {
-		o.Shard.Store(q.id.sender, u)
-	}
-	q.releaseFollowers(e, failure)
+	u.Stored = q.leaveQuarantine(e, func() {
+		q.finishNumber(e.sequence, row)
+		if !journal.BlocksSender(row) {
+			o.mu.Lock()
+			defer o.mu.Unlock()
+			o.endLetter(q.id.sender, Reservation{q.id.receiver, e.sequence})
+		}
+	})
+	q.endRetry()
+	o.Shard.Store(q.id.sender, u)
 }
 
-// endRetry removes the queue of a dead letter, and notes the result of its attempt. row is nil after a success, which u stores. o.mu is held.
-func (q *queue) endRetry(e *entry, row *statev1.StoredTask, u *Update) {
+// endRetry removes the queue of a dead letter after its attempt.
+func (q *queue) endRetry() {
 	o := q.outbox
-	invariant.Held(&o.mu)
-
 	sender := q.id.sender
+	o.mu.Lock()
+	defer o.mu.Unlock()
+
 	delete(o.queues, q.id)
-	if e.isCounted {
-		o.retrying[sender]--
-	}
+	o.retrying[sender]--
 	if o.retrying[sender] == 0 {
 		delete(o.retrying, sender)
 	}
 
-	switch l := q.letters().find(e.sequence); {
-	case l == nil: // it was discarded meanwhile
-	case row == nil:
-		l.removal = u
-	default:
-		l.row = row
+	r := Reservation{q.id.receiver, q.id.deadLetter}
+	if l := o.findLetter(sender, r); l != nil && l.hasEnded {
+		o.endLetter(sender, r)
 	}
 }
 

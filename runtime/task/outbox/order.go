@@ -27,11 +27,12 @@ func (q *queue) broadcasts() *queue {
 	return nil
 }
 
-// keepsPlace reports whether the queue has a message that later ones must not pass. Only a failure of its handler ends that.
+// keepsPlace reports whether the queue has a message that calls, and the beginning of a later broadcast, wait for. They wait for none
+// that has failed, or follows a failed one.
 func (q *queue) keepsPlace() bool {
 	invariant.Held(&q.outbox.mu)
 
-	return len(q.waiting) > 0 && !journal.HasFailed(q.waiting[0].retry)
+	return len(q.waiting) > 0 && !journal.HasFailed(q.waiting[0].retry) && !q.followsFailure()
 }
 
 // blocksBroadcast reports whether the sender's next broadcast has to wait for the first message of q.
@@ -164,12 +165,12 @@ func (q *queue) wakeBlocked() {
 	}
 }
 
-// isAwaited reports whether a call waits for the first message, also through a broadcast or a follower.
+// isAwaited reports whether a call waits for the first message, also through a broadcast.
 func (q *queue) isAwaited() bool {
 	invariant.Held(&q.outbox.mu)
 
 	blocksAwaited := q.blocksBroadcast() && q.broadcasts().waits > 0
-	return q.waits > 0 || blocksAwaited || slices.ContainsFunc(q.followers, (*queue).isAwaited)
+	return q.waits > 0 || blocksAwaited
 }
 
 // Obstacle is what has to happen before a wait can go on: an actor has to handle a message, or a sender has to store its updates.
@@ -193,14 +194,12 @@ func (q *queue) obstacles(seen map[*queue]bool) (all []Obstacle) {
 	o := q.outbox
 	first := q.waiting[0]
 	switch blockers := q.blockers(); {
-	case q.leader != nil:
-		return q.leader.obstacles(seen)
 	case len(blockers) > 0:
 		for _, blocker := range blockers {
 			all = append(all, blocker.obstaclesBefore(first.sequence, seen)...)
 		}
 		return all
-	case q.awaitsUpdate:
+	case q.awaitsUpdate, q.letterBefore() != nil:
 		return q.senderAsObstacle()
 	case q.isBroadcast():
 		all = append(all, Obstacle{q.id.receiver, first.sequence, true})

@@ -3,7 +3,7 @@
 // The commit of a turn stores the messages that its handler has sent. Then the Outbox of the sender's shard
 // delivers each message until the receiver has handled it, and removes the stored row. The messages of one
 // sender to one receiver are delivered one at a time and in order. A message whose handler keeps failing
-// becomes a dead letter, which is retried without blocking the messages behind it. It gets an extra attempt before them.
+// becomes a dead letter. The messages behind it wait as long as it is retried.
 package outbox
 
 import (
@@ -139,7 +139,7 @@ type Outbox struct {
 	// retrying counts, per sender, the dead letters that are being sent again.
 	retrying map[string]int
 	// letters has the dead letters that are retried, by sender and receiver.
-	letters map[string]map[rpc.ActorID]*letters
+	letters map[string]map[rpc.ActorID][]*letter
 	// unconfirmed has, per sender, the reservations whose commit may or may not be stored.
 	unconfirmed map[string][]Reservation
 }
@@ -147,7 +147,7 @@ type Outbox struct {
 // New returns the outbox of a shard. It delivers nothing before Start.
 func New(c Config) *Outbox {
 	o := &Outbox{Config: c, Caller: guarantee.ShardCaller(c.ID.Kind, c.ID.Number), queues: make(map[queueID]*queue),
-		broadcasting: make(map[string][]*queue), letters: make(map[string]map[rpc.ActorID]*letters)}
+		broadcasting: make(map[string][]*queue), letters: make(map[string]map[rpc.ActorID][]*letter)}
 	o.Sequencer.last.Store(guarantee.StartSequence(c.Epoch, rand.Uint64()))
 	return o
 }
@@ -235,11 +235,8 @@ func (o *Outbox) Load(sender string, stored *journal.Actor) {
 		}
 	}
 	o.confirmEnds(sender, stored)
-	removals := o.loadLetters(sender, stored) // first, because Add begins to deliver
+	o.loadLetters(sender, stored) // first, because Add begins to deliver
 	o.Add(sender, stored.Outbox(), true)
-	for _, u := range removals {
-		o.Shard.Store(sender, u)
-	}
 }
 
 // Unconfirmed keeps reservations after a commit that may have failed. The next Load releases
@@ -279,14 +276,14 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 			}
 			continue
 		}
-		o.removeLetter(sender, to, m.Sequence) // an operator may have sent it again
 		e := &entry{sequence: m.Sequence, message: m.Row.GetMessage(), retry: m.Row.GetRetry()}
 		e.repeat = repeat || e.retry.GetMaybe()
 		e.mayHaveRun = repeat && o.MayHaveRun(m.Sequence, e.retry.GetRetryNanos())
 		q.stored[m.Sequence] = e
-		q.waiting = append(q.waiting, e)
+		q.insert(e)
 		o.undelivered.Add(1)
 		o.Sequencer.track(to, m.Sequence)
+		o.endLetter(sender, Reservation{to, m.Sequence}) // an operator may have sent it again
 		q.schedule(0)
 		if link.TaskKind(e.message.GetTask()) == link.TaskUnschedule {
 			q.urge(m.Sequence)

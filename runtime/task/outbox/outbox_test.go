@@ -106,9 +106,9 @@ func TestMessagesArriveInOrder(t *testing.T) {
 	})
 }
 
-// TestDeadLetterBlocksNoMessages checks that messages pass an earlier one whose handler keeps failing, and that
-// the receiver remembers this one.
-func TestDeadLetterBlocksNoMessages(t *testing.T) {
+// TestMessagesWaitForDeadLetter checks that messages wait for an earlier one whose handler keeps failing, and that the watermark
+// passes all of them meanwhile.
+func TestMessagesWaitForDeadLetter(t *testing.T) {
 	var got []uint64
 	var poisoned uint64
 	test(t, func(d *Delivery) *attempt.Failure {
@@ -122,12 +122,18 @@ func TestDeadLetterBlocksNoMessages(t *testing.T) {
 		sent := send(o, "a", 3)
 		time.Sleep(time.Hour)
 		synctest.Wait()
+		if len(got) > 0 {
+			t.Errorf("the messages %v have overtaken the dead letter", got)
+		}
+		to := rpc.ActorID{Kind: "receiver", Key: "a"}
+		if watermark, open := o.Sequencer.Watermark(to); watermark <= sent[2] || !slices.Equal(open, sent) {
+			t.Errorf("the receiver forgets what is below %d except for %v, want %v", watermark, open, sent)
+		}
+
+		o.ForgetDeadLetter("sender", Reservation{to, poisoned})
+		synctest.Wait()
 		if !slices.Equal(got, sent[1:]) {
 			t.Errorf("the receiver has got %v, want %v", got, sent[1:])
-		}
-		watermark, open := o.Sequencer.Watermark(rpc.ActorID{Kind: "receiver", Key: "a"})
-		if watermark <= sent[2] || !slices.Equal(open, sent[:1]) {
-			t.Errorf("the receiver forgets what is below %d except for %v, want %v", watermark, open, sent[:1])
 		}
 	})
 }

@@ -24,8 +24,7 @@ var awaitedBackoff = sleep.Backoff{First: guarantee.DefaultInitialBackoff, Longe
 // deliveryBackoff is the backoff between the attempts to deliver a message.
 var deliveryBackoff = sleep.Backoff{First: 100 * time.Millisecond, Longest: 10 * time.Second, Jitter: sleep.BelowStep}
 
-// queueID names the queue from one actor to another. A dead letter that is sent again has a queue of its
-// own, so that it blocks no other message.
+// queueID names the queue from one actor to another. The retry of a dead letter has a queue of its own.
 type queueID struct {
 	sender     string
 	receiver   rpc.ActorID
@@ -60,9 +59,6 @@ type queue struct {
 	// blocked has the queues that wait for this one, and blockedBy is the queue that this one waits for. See isBlocked.
 	blocked   []*queue
 	blockedBy *queue
-	// leader is nil, or the queue of an older dead letter whose attempt this one waits for. followers is the reverse. See followLetter.
-	leader    *queue
-	followers []*queue
 	// awaitsUpdate is true if the next attempt needs an update that the sender has to store.
 	awaitsUpdate bool
 	// awaitsRoom is true if the receiver was full at the latest attempt, which had no HoldsMany.
@@ -81,10 +77,10 @@ type entry struct {
 	retry    *statev1.RetryState
 	// deadLetter is the row of a dead letter that is sent again, or nil.
 	deadLetter *statev1.StoredTask
-	// isExtra is true if that happens only for a later message. isCounted is true if its retry has become due meanwhile, or is the reason.
-	isExtra, isCounted bool
-	// lacksMethod is true if the latest attempt has found no node with the method.
-	lacksMethod bool
+	// isExcepted is true while the watermark passes the message. See exceptWaiting.
+	isExcepted bool
+	// awaitsFailed is true if the latest attempt of a broadcast has left out a receiver, because an earlier message to it has failed.
+	awaitsFailed bool
 	// isRefusedForRoom is true if it has found the receiver's queue full.
 	isRefusedForRoom bool
 	// repeat is true if the receiver may have handled the message.
@@ -104,6 +100,21 @@ type entry struct {
 	*progress
 }
 
+// insert adds a message to those that wait. A dead letter that is resent gets its old place back. o.mu is held.
+func (q *queue) insert(e *entry) {
+	invariant.Held(&q.outbox.mu)
+
+	begun := 0
+	if q.busy && q.letterBefore() == nil {
+		begun = 1
+	}
+	at := len(q.waiting)
+	for at > begun && q.waiting[at-1].sequence > e.sequence {
+		at--
+	}
+	q.waiting = slices.Insert(q.waiting, at, e)
+}
+
 // schedule gives the queue to a worker after a pause, unless it is busy or empty. The pause is longer if the
 // handler of the first message has failed and its next attempt is due later. o.mu is held.
 func (q *queue) schedule(pause time.Duration) {
@@ -113,8 +124,10 @@ func (q *queue) schedule(pause time.Duration) {
 	if q.busy || len(q.waiting) == 0 {
 		return
 	}
-	if q.leader != nil {
-		q.leader.schedule(0) // in a shard that drains, it may have become awaited only now
+	if q.followsFailure() {
+		q.exceptWaiting()
+	}
+	if q.letterBefore() != nil { // its end schedules the queue
 		return
 	}
 	if !o.Started() || !o.Shard.Delivers(q.isAwaited()) {
@@ -178,10 +191,13 @@ func (q *queue) deliver() {
 	o.mu.Lock()
 	first := q.waiting[0]
 	awaited := q.isAwaited()
-	hasCalls := q.hasCalls()
+	hasCalls := q.waits > 0
 	blocksMany := q.blocksMany()
 	q.awaitsUpdate = false
-	first.lacksMethod = false
+	if first.isExcepted {
+		first.isExcepted = false
+		o.Sequencer.track(q.id.receiver, first.sequence)
+	}
 	o.mu.Unlock()
 
 	if !o.Shard.Delivers(awaited) {
@@ -206,11 +222,6 @@ func (q *queue) deliver() {
 	}
 
 	q.full = 0
-	mustWait := q.followLetter(first)
-	if mustWait {
-		return
-	}
-
 	d := &Delivery{
 		Sender: q.id.sender, Message: first.message, ID: o.messageID(first.sequence),
 		Repeat: first.repeat, HoldsMany: blocksMany, IsOwn: q.id == queueID{sender: q.id.sender, receiver: rpc.ActorID{Kind: o.ID.Kind, Key: q.id.sender}},
@@ -227,7 +238,6 @@ func (q *queue) deliver() {
 	o.mu.Lock()
 	q.awaitsRoom = failure != nil && failure.Waits && !blocksMany
 	first.isRefusedForRoom = failure != nil && failure.Waits
-	first.lacksMethod = first.skipped && first.deadLetter != nil
 	first.skipped = first.skipped && failure != nil // a call must not pass until the next message is first
 	o.mu.Unlock()
 
@@ -256,7 +266,6 @@ func (q *queue) conclude(first *entry, failure *attempt.Failure) {
 		}
 	}
 
-	q.noteAttempt(first, failure)
 	switch {
 	case q.id.deadLetter != 0:
 		q.finishRetry(first, failure)
@@ -328,7 +337,7 @@ func (q *queue) handlerFailed(first *entry, failure *attempt.Failure) {
 	if attempt.IsAlone(t) {
 		q.skipSuspects()
 	}
-	if fate := attempt.FateOf(t); fate == attempt.GiveUp || (fate == attempt.StepAside && o.Sequencer.canExcept(q.id.receiver)) {
+	if attempt.FateOf(t) != attempt.Retry {
 		dead := NewDeadLetter(o.Clock, first.message, t)
 		o.logDeadLetter(q.id.sender, dead, o.callID(first.sequence), 1)
 		q.finish(first, dead)
@@ -364,7 +373,9 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask, more ...jou
 
 	o.mu.Lock()
 	first.removal = removal
-	o.addLetter(q.id.sender, q.id.receiver, first.sequence, deadLetter)
+	if deadLetter != nil {
+		o.addLetter(q.id.sender, Reservation{q.id.receiver, first.sequence}, deadLetter)
+	}
 	if q.isBroadcast() {
 		removal.Changes[0] = journal.RemoveBroadcast(first.sequence)
 	}
@@ -384,6 +395,9 @@ func (q *queue) forget(e *entry, deadLetter *statev1.StoredTask) {
 	o := q.outbox
 	o.mu.Lock()
 	delete(q.stored, e.sequence)
+	if !journal.BlocksSender(deadLetter) {
+		o.endLetter(q.id.sender, Reservation{q.id.receiver, e.sequence})
+	}
 	q.wakeBlocked()
 	q.removeIfEmpty()
 	o.mu.Unlock()

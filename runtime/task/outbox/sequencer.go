@@ -46,7 +46,7 @@ type callStatus uint8
 
 const (
 	outstanding callStatus = iota
-	// excepted is a dead letter, which may be sent again. The watermark passes it.
+	// excepted is a dead letter that may be sent again, or a message that waits for one. The watermark passes guarantee.MaxOpen of them.
 	excepted
 	finished
 )
@@ -135,12 +135,14 @@ func (s *Sequencer) track(to rpc.ActorID, sequence uint64) {
 	s.window(to).put(numbered{sequence: sequence})
 }
 
-// except lets the watermark pass a dead letter, which may be sent again later.
-func (s *Sequencer) except(to rpc.ActorID, sequence uint64) {
+// except lets the watermark pass some messages, which may be sent later.
+func (s *Sequencer) except(to rpc.ActorID, sequences ...uint64) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	w := s.window(to)
-	w.put(numbered{sequence, excepted})
+	for _, sequence := range sequences {
+		w.put(numbered{sequence, excepted})
+	}
 	s.trim(to, w)
 }
 
@@ -151,19 +153,6 @@ func (w *window) put(c numbered) {
 		return
 	}
 	w.calls[i] = c
-}
-
-// canExcept reports whether the watermark of an actor may pass one more dead letter.
-func (s *Sequencer) canExcept(to rpc.ActorID) bool {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	n := 0
-	for _, c := range s.window(to).calls {
-		if c.status == excepted {
-			n++
-		}
-	}
-	return n < guarantee.MaxOpen
 }
 
 // hasRoom reports whether the actor has room to remember the answer to a call: the call must be among the first
@@ -226,8 +215,12 @@ func (s *Sequencer) trim(to rpc.ActorID, w *window) {
 
 	before := len(w.calls)
 	passed := true
+	open := 0
 	w.calls = slices.DeleteFunc(w.calls, func(c numbered) bool {
-		passed = passed && c.status != outstanding
+		if c.status == excepted {
+			open++
+		}
+		passed = passed && c.status != outstanding && open <= guarantee.MaxOpen
 		return passed && c.status == finished
 	})
 	if w.room != nil && (len(w.calls) < before || before >= guarantee.MaxOpen) { // the end of any call makes room for BeginAhead

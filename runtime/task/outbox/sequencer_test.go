@@ -47,3 +47,18 @@ func TestWatermarkPassesDeadLetters(t *testing.T) {
 		t.Errorf("a window is left: %v", s.windows[to])
 	}
 }
+
+// TestTooManyExceptions checks that the messages which the watermark cannot pass any more take room, because the receiver remembers them.
+func TestTooManyExceptions(t *testing.T) {
+	var s Sequencer
+	to := rpc.ActorID{Kind: "kind", Key: "key"}
+	for range guarantee.MaxOpen + 1 {
+		s.except(to, s.Reserve(to).Sequence)
+	}
+	for range guarantee.MaxOutstanding {
+		s.Finish(to, s.Reserve(to).Sequence)
+	}
+	if s.hasRoom(to, s.Reserve(to).Sequence) {
+		t.Error("there is room for more messages than the receiver remembers")
+	}
+}

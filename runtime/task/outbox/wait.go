@@ -27,10 +27,8 @@ func (o *Outbox) Wait(sender string, receiver rpc.ActorID) *Wait {
 		return nil
 	}
 	q.waits++
-	for next := q; next != nil; next = next.leader {
-		if next.stopTimer() {
-			next.start()
-		}
+	if q.stopTimer() {
+		q.start()
 	}
 	q.schedule(0)
 	w := &Wait{q: q, broadcasts: q.broadcasts()}

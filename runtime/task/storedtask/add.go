@@ -38,17 +38,13 @@ func (r Rules) AddOwn(task link.TaskKind, m *statev1.Message, from Origin) (none
 
 // newInboxRow returns the number and the row of a message for the actor itself, if there is room for it.
 func (r Rules) newInboxRow(m *statev1.Message, from Origin) (uint64, *statev1.StoredTask, *rpc.Failure) {
-	if fail := r.RoomForMessage(m); fail != nil {
-		return 0, nil, fail
-	}
-	if fail := r.RoomInInbox(len(from.Pending)); fail != nil {
-		return 0, nil, fail
-	}
-
 	number := r.NextNumber()
 	row := &statev1.StoredTask{Message: m, Sender: from.Sender, CallId: from.CallID}
 	if from.CallID == "" {
 		row.Sender, row.CallId = r.OwnSender(), guarantee.CallID{Session: r.Outbox.Caller, Sequence: number}.String()
+	}
+	if fail := r.RoomToAccept(row, len(from.Pending)); fail != nil {
+		return 0, nil, fail
 	}
 	return number, row, nil
 }

@@ -3,8 +3,6 @@ package storedtask
 import (
 	"cmp"
 
-	"google.golang.org/protobuf/proto"
-
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
@@ -36,8 +34,6 @@ type Attempt struct {
 	// Step is the name of a process's step, and Compensates is that of process.TurnWork.
 	Step        string
 	Compensates *process.Compensating
-	// IsExtra is true if a dead letter runs ahead of its retry, because a later message is due. See attempt.Order.
-	IsExtra bool
 	// CallID is the ID of the call. It is empty if the turn runs no stored task.
 	CallID string
 }
@@ -99,11 +95,7 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		return nil
 	}
 	m := row.GetMessage()
-	hasRoom := j.Counts().DeadInInbox < MaxInbox
 	fail.Timeout = cmp.Or(fail.Timeout, Timeout(m, r.CallTimeout))
-	if task.IsExtra && !fail.AlwaysCounts() {
-		return r.afterExtraFailure(task, fail)
-	}
 	if row == front {
 		return r.afterFailureInFront(task.Inbox, row, fail)
 	}
@@ -119,7 +111,7 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 		}
 		return []journal.Change{journal.PutDead(task.Inbox, next)}
 	case inbox:
-		if (fate == attempt.StepAside && hasRoom) || fate == attempt.GiveUp {
+		if fate != attempt.Retry {
 			return []journal.Change{journal.RemoveInbox(task.Inbox), r.NewDeadLetter(task.Inbox, next)}
 		}
 		return []journal.Change{journal.PutInbox(task.Inbox, next)}
@@ -159,17 +151,6 @@ func (r Rules) afterFailedTick(task Attempt, next *statev1.StoredTask, fail *att
 		following.Retry = &statev1.RetryState{Abandoned: t.GetAbandoned()}
 	}
 	return []journal.Change{putTimer(following), r.NewDeadLetter(r.NextNumber(), letter)}
-}
-
-// afterExtraFailure is AfterFailure for an extra attempt. Most of these change nothing.
-func (r Rules) afterExtraFailure(task Attempt, fail *attempt.Failure) []journal.Change {
-	row, _, put := r.Row(task)
-	fail.IsExtra = true
-	next := attempt.AddFailure(r.Outbox.Clock, row.GetMessage(), row.GetRetry(), fail)
-	if proto.Equal(next, row.GetRetry()) {
-		return nil
-	}
-	return []journal.Change{put(attempt.WithRetry(row, next))}
 }
 
 // NewDeadLetter logs a task as a dead letter of this actor, and returns the change that stores it.

@@ -104,7 +104,10 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 	case row.GetRetry().GetBlocks(): // it keeps its place in its queue
 		d.Changes = append(d.Changes, r.backToFront(number, row))
 	case row.GetInbox():
-		d.Changes = append(d.Changes, journal.PutInbox(r.NextNumber(),
+		if !journal.BlocksSender(row) { // otherwise it keeps its place
+			number = r.NextNumber()
+		}
+		d.Changes = append(d.Changes, journal.PutInbox(number,
 			&statev1.StoredTask{Message: m, Sender: row.GetSender(), CallId: row.GetCallId(), DueNanos: row.GetDueNanos(),
 				Ticks: row.GetTicks()}))
 	case journal.KeepsNumber(row): // because the receiver may know it

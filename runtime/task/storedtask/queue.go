@@ -48,7 +48,7 @@ func (r Rules) afterFailureInFront(number uint64, row *statev1.StoredTask, fail 
 	switch fate, isPassed := attempt.FateOf(t), row.GetSince() != 0; {
 	case fate == attempt.Retry:
 		next.Since = 0
-	case fate == attempt.StepAside && (have.DeadInInbox >= MaxInbox/2 || have.Bytes >= MaxPending/2):
+	case fate == attempt.RetryAsLetter && (have.DeadInInbox >= MaxInbox/2 || have.Bytes >= MaxPending/2):
 		next.Since = cmp.Or(next.GetSince(), r.now()/1e6)
 	case isPassed && row.GetInbox(): // it was a dead letter before this attempt
 		if !fail.Waits {

@@ -29,9 +29,12 @@ func newDead(g *globals) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "dead [KIND[/KEY]]",
 		Short: "List, resend or discard dead letters",
-		Long: `List dead letters: async messages whose handlers have failed repeatedly. The node retries those with
+		Long: `List dead letters: async messages whose handlers have failed or refused. The node retries those with
 a NEXT ATTEMPT. Resend them after fixing the cause, or discard them. The table shows the beginning of
 each request, and -o json its first 2,000 bytes. Both leave out fields with debug_redact.
+
+While a message is retried, the later messages of its sender to that actor wait. Discard it to let
+them go on.
 
 Either action unblocks a queue that the dead letter is blocking. To unblock the queue but keep the
 dead letter, use "cajun queues skip".`,
@@ -120,6 +123,9 @@ func (c clock) deadTable(all []*adminv1.DeadLetter) *human.Table {
 		}
 		if l.GetBlocksQueue() {
 			text = "(blocks its queue) " + text
+		}
+		if l.GetBlocksSender() {
+			text = "(blocks its sender) " + text
 		}
 		t.Row(actorName(l.GetKind(), l.GetKey()), fmt.Sprint(l.GetId()), actorName(l.GetToKind(), l.GetToKey()),
 			l.GetMethod(), c.age(l.GetSince()), fmt.Sprint(l.GetAttempts()), c.until(l.GetNextAttempt()), shortRequest(l), text)

@@ -16,7 +16,7 @@ import (
 // finding is one thing that stops or delays calls.
 type finding struct {
 	// Type is overload, pause, node, link, handoff, shards, unserved, background, held, closed, actor, hot_actor, slow_step, queue, queues,
-	// stopped_processes, failing_messages, dead_letters or paused_timers. The summary also has effects.
+	// stopped_processes, failing_messages, blocked_sender, dead_letters or paused_timers. The summary also has effects.
 	Type string `json:"type"`
 	What string `json:"what"` // the node, the actor, the shards, or the receiver of messages
 	// name is What for people, or empty if it is the same. Keys in it have escapes, see actorName.

@@ -48,6 +48,28 @@ func TestSilentNode(t *testing.T) {
 	}
 }
 
+// blocked is a cluster with a dead letter for which later messages wait.
+type blocked struct{ silent }
+
+func (blocked) ListDeadLetters(context.Context, *adminv1.ListDeadLettersRequest) (*adminv1.ListDeadLettersResponse, error) {
+	return &adminv1.ListDeadLettersResponse{DeadLetters: []*adminv1.DeadLetter{{Kind: adminfake.Account, Key: "ann", Id: 17,
+		ToKind: adminfake.Account, ToKey: "bob", Method: "Notify", Error: "no mail", Since: timestamppb.Now(), BlocksSender: true}}}, nil
+}
+
+// TestBlockedSender checks that operators see what blocks a sender, and how to end that.
+func TestBlockedSender(t *testing.T) {
+	start(t, blocked{silent{adminfake.New()}})
+	for line, want := range map[string]string{
+		"waiting":         "later messages of the sender wait",
+		"waiting -o json": `"command": "cajun dead discard bank.v1.Account/ann --id 17"`,
+		"dead":            "(blocks its sender) no mail",
+	} {
+		if code, stdout, stderr := cajun(t, line); code != 0 || !strings.Contains(stdout, want) {
+			t.Errorf("%s: exit code %d\n%s\n%s", line, code, stdout, stderr)
+		}
+	}
+}
+
 // paused is a cluster whose timers and stored messages are paused.
 type paused struct{ *adminfake.Service }
 

@@ -220,15 +220,31 @@ func stoppedProcesses(messages []*adminv1.FailingMessages) (all []finding) {
 	return byReason(all)
 }
 
-// deadLetters returns the methods and reasons of dead letters.
-func (c clock) deadLetters(letters []*adminv1.DeadLetter) (all []finding) {
+// deadLetters returns the dead letters by method and error. Those that block their senders come first.
+func (c clock) deadLetters(letters []*adminv1.DeadLetter) []finding {
+	var blocking, others []finding
 	for _, l := range letters {
 		f := about("dead_letters", l.GetToKind(), l.GetToKey(), l.GetMethod())
 		f.What, f.Since, f.Waiting, f.Why = l.GetToKind()+" "+l.GetMethod(), c.moment(l.GetSince()), 1, "dead letters: "+l.GetError()
 		f.alike, f.errorSort = f.What, errorsort.Of(l.GetError(), l.GetToKey())
-		all = append(all, f)
+		if l.GetBlocksSender() {
+			blocking = append(blocking, blockingLetter(f, l))
+		} else {
+			others = append(others, f)
+		}
 	}
-	return byReason(all)
+	return append(byReason(blocking), byReason(others)...)
+}
+
+// blockingLetter adds to the finding of a dead letter that later messages wait for it, and how to end that.
+func blockingLetter(f finding, l *adminv1.DeadLetter) finding {
+	f.Type = "blocked_sender"
+	f.Why = "later messages of the sender wait for a dead letter that is retried: " + l.GetError()
+	if l.GetKey() != "" { // the key needs the permission Data
+		f.Command = fmt.Sprintf("cajun dead discard %s --id %d", actorName(l.GetKind(), l.GetKey()), l.GetId())
+		f.Why += "; next: fix the cause, or " + f.Command
+	}
+	return f
 }
 
 // pausedTimers returns the methods whose timers are paused.

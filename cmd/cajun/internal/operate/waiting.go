@@ -39,7 +39,7 @@ func newWaiting(g *globals) *cobra.Command {
   4. queues that are blocked, paused, failing or backlogged (see "cajun queues")
   5. workflows that have stopped because their code differs from their recorded steps; then async
      messages and workflows that have failed and are being retried
-  6. dead letters, which have failed repeatedly (see "cajun dead")
+  6. dead letters, first those that block the later messages of their sender (see "cajun dead")
   7. paused timers (see "cajun timers")
 
 Many findings with the same reason are grouped into one line. With -o json, "summary" has these

@@ -3843,7 +3843,9 @@ type DeadLetter struct {
 	// It is a process. A resend continues it, and a discard cancels it without its compensations.
 	IsProcess bool `protobuf:"varint,13,opt,name=is_process,json=isProcess,proto3" json:"is_process,omitempty"`
 	// Set by ListDeadLetters with with_requests, and by GetActor for the first 100.
-	Request       *ProcessValue `protobuf:"bytes,14,opt,name=request,proto3" json:"request,omitempty"`
+	Request *ProcessValue `protobuf:"bytes,14,opt,name=request,proto3" json:"request,omitempty"`
+	// The later messages of its sender to this receiver wait until it succeeds, is given up or is discarded.
+	BlocksSender  bool `protobuf:"varint,15,opt,name=blocks_sender,json=blocksSender,proto3" json:"blocks_sender,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -3974,6 +3976,13 @@ func (x *DeadLetter) GetRequest() *ProcessValue {
 		return x.Request
 	}
 	return nil
+}
+
+func (x *DeadLetter) GetBlocksSender() bool {
+	if x != nil {
+		return x.BlocksSender
+	}
+	return false
 }
 
 type ListDeadLettersRequest struct {
@@ -8222,7 +8231,7 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\x06paused\x18\x04 \x01(\bR\x06paused\"p\n" +
 	"\x12ListTimersResponse\x12-\n" +
 	"\x06timers\x18\x01 \x03(\v2\x15.cajun.admin.v1.TimerR\x06timers\x12+\n" +
-	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\xe2\x03\n" +
+	"\x0fnext_page_token\x18\x02 \x01(\tB\x03\x80\x01\x01R\rnextPageToken\"\x87\x04\n" +
 	"\n" +
 	"DeadLetter\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x15\n" +
@@ -8240,7 +8249,8 @@ const file_cajun_admin_v1_admin_proto_rawDesc = "" +
 	"\fblocks_queue\x18\f \x01(\bR\vblocksQueue\x12\x1d\n" +
 	"\n" +
 	"is_process\x18\r \x01(\bR\tisProcess\x12;\n" +
-	"\arequest\x18\x0e \x01(\v2\x1c.cajun.admin.v1.ProcessValueB\x03\x80\x01\x01R\arequest\"\xd7\x01\n" +
+	"\arequest\x18\x0e \x01(\v2\x1c.cajun.admin.v1.ProcessValueB\x03\x80\x01\x01R\arequest\x12#\n" +
+	"\rblocks_sender\x18\x0f \x01(\bR\fblocksSender\"\xd7\x01\n" +
 	"\x16ListDeadLettersRequest\x12\x12\n" +
 	"\x04kind\x18\x01 \x01(\tR\x04kind\x12\x16\n" +
 	"\x06method\x18\x02 \x01(\tR\x06method\x12\x1b\n" +

@@ -114,8 +114,8 @@ func TestFullQueueTakesTheMessagesOfAHeldSender(t *testing.T) {
 	}
 }
 
-// A receiver remembers the numbers of the dead letters that may still come. Only guarantee.MaxOpen fit, and then a message that fails
-// blocks all later ones. So it has to forget those that a replacement has removed.
+// A receiver remembers the numbers of the dead letters that may still come. Only guarantee.MaxOpen fit, and later messages wait for them.
+// So both ends have to forget those that a replacement has removed.
 func TestReplacementFreesTheNumbersOfDeadLetters(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
 		const failing, good = 1, 2
@@ -136,21 +136,39 @@ func TestReplacementFreesTheNumbersOfDeadLetters(t *testing.T) {
 			harness.Must(w.worker("a").Run(neutral.Context(t), new(queuesv1.Job)))
 			harness.Pass(2 * time.Minute)
 		}
-		wantRemembered := func(want int) {
-			t.Helper()
-			send(good) // it tells the receiver
-			rows := w.stored("b").Rows
-			caller := new(statev1.CallerRow)
-			name := "c/" + guarantee.ShardCaller(w.kind, w.id("a").Shard.Number)
-			w.Must(proto.Unmarshal(rows[slices.IndexFunc(rows, func(r state.Row) bool { return r.Name == name })].Value, caller))
-			if len(caller.GetOpen()) != want {
-				t.Errorf("the receiver remembers the numbers %v, want %d", caller.GetOpen(), want)
-			}
-		}
 		send(failing)
-		wantRemembered(1)
 		w.want(done, "a", stepOf(replace))
-		wantRemembered(0)
+		send(good) // it tells the receiver
+
+		rows := w.stored("b").Rows
+		name := "c/" + guarantee.ShardCaller(w.kind, w.id("a").Shard.Number)
+		i := slices.IndexFunc(rows, func(r state.Row) bool { return r.Name == name })
+		if i < 0 {
+			t.Fatal("the later message has not arrived")
+		}
+		caller := new(statev1.CallerRow)
+		w.Must(proto.Unmarshal(rows[i].Value, caller))
+		if len(caller.GetOpen()) > 0 {
+			t.Errorf("the receiver remembers the numbers %v", caller.GetOpen())
+		}
+	})
+}
+
+// A held actor retries no dead letter, so the messages behind it would arrive after the restore.
+func TestRestoreRefusesBlockedSender(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w, _ := startWorkers(t, queues.Code{
+			Job: func(context.Context, queues.Run) error { return errors.New("the test wants this") },
+			Handler: func(ctx context.Context, sender *queues.Worker) error {
+				return queuesv1cajun.NewWorkerPid(sender.Self, "b").Plain(ctx, new(queuesv1.Job))
+			},
+		})
+		for range 2 {
+			harness.Must(w.worker("a").Run(neutral.Context(t), new(queuesv1.Job)))
+		}
+		harness.Pass(2 * time.Minute)
+		_, err := w.try("a", stepOf(replace))
+		harness.WantError(t, err, "wait for its dead letter")
 	})
 }
 

@@ -15,7 +15,6 @@ import (
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/thorough"
 	"github.com/cajun-go/cajun/placement"
-	"github.com/cajun-go/cajun/runtime/task/attempt"
 )
 
 // outage makes handlers with the script "database" fail until end is called.
@@ -78,8 +77,8 @@ var storedBy = map[string]func(t *testing.T, w *probes, sender, target probev1ca
 	},
 }
 
-// TestRetriesDuringLongOutage checks a message whose handler fails for two hours while nodes are killed. Later
-// messages are handled in the meantime. The message is handled once, within two minutes after the outage.
+// TestRetriesDuringLongOutage checks a message whose handler fails for two hours while nodes are killed. A later
+// message waits for it, and another timer does not. The message is handled once, within two minutes after the outage.
 func TestRetriesDuringLongOutage(t *testing.T) {
 	for way, send := range storedBy {
 		t.Run(way, func(t *testing.T) {
@@ -90,7 +89,7 @@ func TestRetriesDuringLongOutage(t *testing.T) {
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 1, Script: "database"})
 				send(t, w, sender, target, &probev1.AddRequest{Amount: 10})
 				<-time.After(2 * time.Minute)
-				w.hasSum(t, target, 10)
+				w.hasSum(t, target, map[string]int64{"timer": 10}[way])
 				l := w.deadLetters(t)
 				if way == "timer" {
 					if len(l) != 0 {
@@ -259,7 +258,7 @@ func TestManyFailingMessages(t *testing.T) {
 					}
 					return exactly(ctx, counterFrom(self, key(target)), bad)
 				})
-				senders := w.sameShard(many)
+				senders := w.sameShard(many + 1)
 				for i := range many { // each message has its own sender, so no message waits for another one
 					if _, err := counterFrom(w.Node(0), senders[i]).Add(testContext(t), &probev1.AddRequest{Script: "send"}); err != nil {
 						t.Fatal(err)
@@ -271,14 +270,11 @@ func TestManyFailingMessages(t *testing.T) {
 				}
 				before := len(o.times())
 				<-time.After(4 * time.Minute)
-				most := 10
-				if way == "outside" { // the messages keep their order, so older ones get extra attempts before each retry
-					most = 5 * (1 + attempt.MaxExtraFailures)
-				}
+				const most = 10
 				if n := len(o.times()) - before; n < 2*many || n > most*many {
 					t.Errorf("%d runs of the handler in four minutes, want 2 to %d for each message", n, most)
 				}
-				storedBy[way](t, w, counterFrom(w.Node(0), senders[0]), target, &probev1.AddRequest{Amount: 10000})
+				storedBy[way](t, w, counterFrom(w.Node(0), senders[many]), target, &probev1.AddRequest{Amount: 10000})
 				<-time.After(time.Second)
 				w.hasSum(t, target, 10000)
 				o.end()

@@ -31,13 +31,13 @@ func failStep(fails func() bool, panics bool) *step {
 		if panics {
 			panic("planned")
 		}
-		return connect.Errorf(connect.CodeOutOfRange, "%s%d", failurePrefix, r.id)
+		return connect.Errorf(connect.CodeDataLoss, "%s%d", failurePrefix, r.id)
 	}}
 }
 
 // failedRun returns the run that has returned an error on purpose, or 0.
 func failedRun(err error) int64 {
-	if connect.CodeOf(err) != connect.CodeOutOfRange {
+	if connect.CodeOf(err) != connect.CodeDataLoss {
 		return 0
 	}
 	return numberAfter(err.Error(), failurePrefix)

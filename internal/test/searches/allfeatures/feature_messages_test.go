@@ -53,7 +53,7 @@ func (w *history) checkMessages() {
 		isCall := b.way == wayDo || b.way == wayGet
 		switch {
 		case isCall && a.from == nil && b.findsOwnLock(), b.way != wayTell && w.mayBeHeld(a, b):
-		case a.way == wayTell && b.way == wayTell && !w.mayStepAside(a):
+		case a.way == wayTell && b.way == wayTell:
 			w.expectOrder(messagesInOrder, a, b)
 		case a.way == wayHint && (isCall || b.way == wayHint) && w.isCalm() && !w.has["overload"]:
 			w.expectOrder(hintsInOrder, a, b)

@@ -34,7 +34,7 @@ func (catalog) Queues() feature {
 			for a, b := range w.pairs() {
 				if a.way == wayLine && b.way == wayLine {
 					w.expectOrder(strictOrder, a, b)
-				} else if a.way == wayWork && b.way == wayWork && !w.mayStepAside(a) {
+				} else if a.way == wayWork && b.way == wayWork && !w.mayBePassed(a) {
 					w.expectOrder(elementsInOrder, a, b)
 				}
 			}

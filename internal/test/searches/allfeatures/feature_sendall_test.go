@@ -93,11 +93,9 @@ func (w *history) changesMemberAfter(sender *run, key string) bool {
 func (w *history) checkSendAllOrder() {
 	for a, b := range w.pairs() {
 		switch [2]way{a.way, b.way} {
-		case [2]way{waySendAll, waySendAll}, [2]way{waySendAllLine, waySendAllLine}:
-			if !w.mayStepAside(a) {
-				w.expectOrder(sendAllInOrder, a, b)
-			}
-		case [2]way{waySendAll, wayTell}, [2]way{wayTell, waySendAll}, [2]way{waySendAllLine, wayLine}, [2]way{wayLine, waySendAllLine}:
+		case [2]way{waySendAll, waySendAll}, [2]way{waySendAll, wayTell}, [2]way{wayTell, waySendAll}, [2]way{waySendAllLine, waySendAllLine}:
+			w.expectOrder(sendAllInOrder, a, b)
+		case [2]way{waySendAllLine, wayLine}, [2]way{wayLine, waySendAllLine}:
 			if !w.isBehindFailure(a) {
 				w.expectOrder(sendAllInOrder, a, b)
 			}

@@ -59,8 +59,8 @@ func (w *history) expectOrder(p promise, a, b *request) {
 	w.expect(p, a.handler().id < b.handler().id, "%v\nhas passed %v,\nwhose effect is at %v", b, a, a.handler().id)
 }
 
-// mayStepAside reports whether a message may have failed so often or for so long that later ones go on.
-func (w *history) mayStepAside(q *request) bool {
+// mayBePassed reports whether a job may have failed so often or for so long that later ones go on.
+func (w *history) mayBePassed(q *request) bool {
 	failures := q.failures + w.crashes
 	return failures >= 10 || (failures > 0 && w.timeOf(q.effect().id)-w.timeOf(q.began) >= time.Minute)
 }

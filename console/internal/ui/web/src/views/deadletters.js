@@ -7,6 +7,7 @@ import { go, link } from "../route.js"
 import { Action, List, ActorName, Ago, Badge, KindSelect, Notice, Section, Until, Value, useCluster, usePages } from "../parts.js"
 
 const twice = "A handler may have run even though the sender got no response. In that case, the call takes effect twice."
+const blocked = "While a message is retried, the later messages of its sender to that actor wait. Fix the cause, or discard the message."
 
 // inPages makes requests until all selected dead letters are changed. The reply has the sum of one field.
 const inPages = field => async (method, request) => {
@@ -38,6 +39,7 @@ const discard = ({ selection, letters, name, short, details, hasMore }) => ({
   text: [
     details,
     (hasMore || letters.some(l => !l.isProcess)) && "A discarded message is never delivered.",
+    letters.some(l => l.blocksSender) && "The later messages of its sender then go on.",
     (hasMore || letters.some(l => l.isProcess)) && "A discarded workflow is cancelled, and its compensations do not run.",
     "This cannot be undone.",
   ],
@@ -83,7 +85,8 @@ const columns = ask => [
     title: "Error",
     style: "breaks",
     cell: l => html`${l.error}${l.maybeExecuted && html` <${Badge} tone="warn">may have run<//>`}
-      ${l.blocksQueue && html` <${Badge} tone="bad">blocks its queue<//>`}`,
+      ${l.blocksQueue && html` <${Badge} tone="bad">blocks its queue<//>`}
+      ${l.blocksSender && html` <${Badge} tone="bad">blocks its sender<//>`}`,
   },
   { title: "Attempts", num: true, by: l => l.attempts, cell: l => number(l.attempts) },
   { title: "Since", by: l => l.since, cell: l => html`<${Ago} stored time=${l.since} />` },
@@ -142,6 +145,7 @@ export function DeadLetters({ query }) {
       letters.some(l => !l.key) &&
       html`<${Notice}>You do not have permission to view keys and requests.<//>`
     }
+    ${letters.some(l => l.blocksSender) && html`<${Notice}>${blocked}<//>`}
     <${List} of=${list} ...${tableOf(ask)} rows=${letters} empty="No dead letters." />
     ${pages(list.data?.nextPageToken)}
     ${
