@@ -30,28 +30,19 @@ func (a *activation) nextWork() (c *call, next int) {
 		return a.nextWorkWhileLocked()
 	}
 
-	if a.background.want != notWanted {
-		isTaken := a.takeBackground()
-		if isTaken {
-			return nil, nextBackground
-		}
+	if a.head != nil && a.departure == departIfUnused {
+		a.departure = departNever
 	}
-
-	if a.head != nil {
-		if a.departure == departIfUnused {
-			a.departure = departNever
-		}
-		a.current = a.takeInOrder()
-		if a.current != nil {
-			a.shard.noteTurn(a.current)
-			return a.current, nextTurn
-		}
-
-		// All calls are paused, or wait for their admission.
-		isTaken := a.takeBackground()
-		if isTaken {
-			return nil, nextBackground
-		}
+	c, next = a.takeTurn()
+	if a.head == nil {
+		a.background.arrived = 0
+	}
+	if c != nil {
+		a.current = c
+		a.shard.noteTurn(c)
+	}
+	if next != nextNothing {
+		return c, next
 	}
 
 	if a.durable != nil && a.durable.participant.IsOpen() {

@@ -1,11 +1,15 @@
 package actor
 
 import (
+	"strings"
 	"time"
 
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/mono"
+	"github.com/cajun-go/cajun/runtime/actor/admission"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
+	"github.com/cajun-go/cajun/runtime/task/outbox"
 )
 
 // This file lets a call wait for the accepted messages that it follows. call_order.go explains the order.
@@ -40,10 +44,18 @@ func (a *activation) runInOrder(c *call) {
 	c.runCall()
 }
 
+// arrivalOrder is how long a call also waits for the earlier messages of other senders. Nobody is promised that. But an actor that keeps up
+// then works in order of arrival, which is the least surprising one.
+const arrivalOrder = 100 * time.Millisecond
+
+// waitsOnlyForOwn reports whether the call passes the accepted messages of other senders.
+func (c *call) waitsOnlyForOwn() bool { return c.onlyStores() || mono.Since(c.began) >= arrivalOrder }
+
 // messageBefore returns the number of an accepted message that is handled before a call from the mailbox, or 0. It sets
 // c.loadFailure if the call can neither run nor wait.
 func (a *activation) messageBefore(c *call) uint64 {
-	first := a.durable.accepted.Load()
+	d := a.durable
+	first := d.accepted.Load()
 	if first == 0 || c.rules.skipsHandler {
 		return 0
 	}
@@ -52,21 +64,45 @@ func (a *activation) messageBefore(c *call) uint64 {
 	case first == journal.UnfinishedTask && (a.shard.IsPaused() || a.isRetryPlanned()):
 		c.loadFailure = unfinishedFirst(a.self.Kind())
 		return 0
-	case a.shard.IsPaused(), a.durable.hold.Load() != nil: // no message runs before an operator allows it
+	case a.shard.IsPaused(), d.hold.Load() != nil: // no message runs before an operator allows it
 		return 0
 	case first > c.acceptedBefore: // the call has arrived first
 		return 0
-	case first == a.deferredMessage && a.isRetryPlanned():
-		return a.durable.messageOfSender(c)
+	case first != journal.UnfinishedTask && c.waitsOnlyForOwn():
+		first = d.messageOfSender(c, c.namesInInbox()...)
+	}
+
+	if first != 0 && first == a.deferredMessage && a.isRetryPlanned() {
+		return d.messageOfSender(c, c.sender())
 	}
 	return first
 }
 
-// messageOfSender is messageBefore for only the messages that the call follows.
-func (d *durable) messageOfSender(c *call) uint64 {
+// namesInInbox returns the senders under which the actor may have accepted messages from the sender of the call.
+func (c *call) namesInInbox() []string {
+	switch {
+	case c.isMessage && c.task.Sender != 0 && !c.isOwn:
+		ofBroadcasts, ofMessages := journal.MessageSenders(c.callSession, c.task.Sender)
+		return []string{ofBroadcasts, ofMessages}
+	case len(c.Chain) > 0:
+		name, key, _ := strings.Cut(c.Chain[len(c.Chain)-1], "/")
+		if kind, isKnown := c.activation.shard.node.Table.Kind(name); isKnown {
+			ofBroadcasts, ofMessages := journal.MessageSenders(guarantee.ShardCaller(name, kind.ShardOf(key)), outbox.SenderNumber(key))
+			return []string{c.sender(), ofBroadcasts, ofMessages}
+		}
+	}
+	return []string{c.sender()}
+}
+
+// messageOfSender is messageBefore for only the messages of these senders.
+func (d *durable) messageOfSender(c *call, senders ...string) (first uint64) {
 	a := d.activation
 	d.participant.Lock()
-	first := d.journal.UnhandledOf(c.sender())
+	for _, sender := range senders {
+		if number := d.journal.UnhandledOf(sender); number != 0 && (first == 0 || number < first) {
+			first = number
+		}
+	}
 	d.participant.Unlock()
 
 	a.mu.Lock()
@@ -101,6 +137,7 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 	if t != nil {
 		result := a.screenTask(t, true)
 		if result == taskChanged {
+			a.letOthersPass(before)
 			return
 		}
 	}
@@ -116,4 +153,24 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 		othersWaited := min(time.Since(began), time.Second)
 		a.pause(before, turnBackoff.Pause(int(before.pauses))+othersWaited)
 	}
+}
+
+// letOthersPass ends the turn that a call has used for a message. It may have many more to wait for, so the calls of other senders go first.
+func (a *activation) letOthersPass(c *call) {
+	var entry *admission.Entry
+	a.mu.Lock()
+	if w := a.background.pending; w != nil {
+		w.toStore = 0
+	}
+	hasOthers := c.state.Load() == callQueued && a.head == c && c.next != nil
+	if hasOthers && c.waitsOnlyForOwn() {
+		isPassed := a.moveToEnd(c)
+		if isPassed { // they may need its place in the lane
+			entry = c.entry
+			c.entry = nil
+		}
+	}
+	a.mu.Unlock()
+
+	entry.Leave()
 }

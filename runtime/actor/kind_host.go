@@ -267,8 +267,8 @@ type hostedMethod struct {
 	inline inlinePolicy
 	// shared has the attributes of local calls.
 	shared sharedAttributes
-	// lane admits new calls. It is nil for tasks that name no method.
-	lane *admission.Lane
+	// lane admits new calls, and storingLane those that only store work for the method. Both are nil for tasks that name no method.
+	lane, storingLane *admission.Lane
 	// metrics counts the calls. It is nil without metrics.
 	metrics *telemetry.MethodCounters
 	// replyCycles searches the replies. It returns nil if their type cannot have a cycle.

@@ -34,6 +34,10 @@ func (n *node) openGate() {
 		for _, m := range k.declared {
 			// A step may start a process of its own method. Steps that occupy all places of a fixed limit would wait for that forever.
 			m.lane = n.gate.NewLane(k.spec.Name, m.spec.Name)
+			m.storingLane = m.lane
+			if m.spec.OneWay {
+				m.storingLane = n.gate.NewLane(k.spec.Name, m.spec.Name)
+			}
 			if m.process != nil && n.MaxRunning == 0 {
 				m.process.Admit = func(ctx context.Context) func() { return admitStep(ctx, m.lane) }
 			}

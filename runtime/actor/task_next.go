@@ -1,90 +1,101 @@
 package actor
 
-import "github.com/cajun-go/cajun/runtime/task/storedtask"
+import (
+	"time"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/runtime/task/storedtask"
+)
 
 // This file chooses the stored task that runs next.
 
-// nextTask returns the next stored task that is due. If none is due, it returns nil and the time of the next one, or 0.
-func (d *durable) nextTask() (t task, next int64) {
-	a := d.activation
-	now := a.shard.node.Clock.Now()
+// taskSource is a sort of stored tasks. Of several with the same lead, the first one is next.
+type taskSource int
+
+const (
+	fromDeadLetters taskSource = iota
+	fromInbox
+	// fromStarts has the accepted messages that stand for work of another sort. See isStart.
+	fromStarts
+	fromTimers
+	// fromQueues is the first queue of the actor. Each further one is a source, too.
+	fromQueues
+)
+
+// slowInbox is the lead of fromInbox from which starts are looked for behind its messages. The search costs more than a quicker message.
+const slowInbox = time.Millisecond
+
+// taskRotation returns the rotation of the stored tasks. It lasts at least until the actor is idle.
+func (a *activation) taskRotation() *rotation[taskSource] {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return &a.background.work().tasks
+}
+
+// nextTask returns the next stored task that is due, with its source. If none is due, it returns nil and the time of the next one, or 0.
+func (d *durable) nextTask(r *rotation[taskSource]) (t task, from taskSource, next int64) {
+	now := d.activation.shard.node.Clock.Now()
 	d.participant.Lock()
 	defer d.participant.Unlock()
 	if t := d.unfinishedTask(); t != nil {
-		return t, 0
+		return t, fromInbox, 0
 	}
 
-	nextSent := d.tasks().ResendDue(now)
-	number, dead, nextRetry := d.journal.Retry(now, true)
-	sequence, inbox, nextMessage := d.journal.Accepted(now)
-	name, tick, nextTimer := d.journal.Timer(now)
-
-	var nextQueued int64
-	if d.hasQueues() {
-		isOtherDue := dead != nil || inbox != nil || tick != nil
-		position, element, next := d.queues().Next(now, isOtherDue)
-		if element != nil {
-			return d.newElement(position, element), 0
+	next = d.tasks().ResendDue(now)
+	var first dueTask
+	from, isFound := r.choose(fromQueues+taskSource(len(d.journal.Queues())), func(s taskSource) bool {
+		if s == fromStarts && r.lead(fromInbox) < slowInbox {
+			return false
 		}
-		nextQueued = next
-	}
+		due, wait := d.firstDue(s, now)
+		if due.row == nil {
+			next = storedtask.Earliest(next, wait)
+			return false
+		}
+		first = due
+		return true
+	})
 
-	isDue := [sources]bool{fromDeadLetters: dead != nil, fromInbox: inbox != nil, fromTimers: tick != nil}
-	from := a.rotation.choose(isDue)
-	switch from {
+	switch {
+	case !isFound:
+		return nil, 0, next
+	case from >= fromQueues:
+		return d.newElement(first.number, first.row), from, 0
+	case from == fromTimers:
+		return d.newTick(first.timer, first.row, now), from, 0
+	}
+	return d.newAccepted(first.number, first.row), from, 0
+}
+
+// dueTask is the row of a stored task, with its number or the name of its timer.
+type dueTask struct {
+	row    *statev1.StoredTask
+	number uint64
+	timer  string
+}
+
+// firstDue returns the next task of a source. If none is due, it has no row, and wait is the time of the next one, or 0. The caller holds
+// d.participant.
+func (d *durable) firstDue(s taskSource, now int64) (t dueTask, wait int64) {
+	d.participant.AssertLocked()
+
+	switch s {
 	case fromDeadLetters:
-		t = d.newAccepted(number, dead)
+		t.number, t.row, wait = d.journal.Retry(now, true)
 	case fromInbox:
-		t = d.newAccepted(sequence, inbox)
+		t.number, t.row, wait = d.journal.Accepted(now)
+	case fromStarts:
+		t.number, t.row = d.journal.AcceptedAhead(now, d.isStart)
 	case fromTimers:
-		t = d.newTick(name, tick, now)
+		t.timer, t.row, wait = d.journal.Timer(now)
 	default:
-		a.rotation = rotation{}
-		return nil, storedtask.Earliest(nextSent, nextRetry, nextMessage, nextTimer, nextQueued)
+		t.number, t.row, wait = d.queues().Next(d.journal.Queues()[s-fromQueues], now)
 	}
-	t.stored().source = from
-	return t, 0
+	return t, wait
 }
 
-// passTurn lets the other sources go before that of a task which begins now. While a task waits for its admission or for room, its
-// source keeps the turn.
-func (d *durable) passTurn(t task) {
-	s := t.stored()
-	d.activation.rotation.pass(s.source)
-	if d.hasQueues() {
-		d.participant.Lock()
-		defer d.participant.Unlock()
-		d.queues().PassTurn(s.call.rules.isInQueue)
-	}
-}
-
-// source is where a stored task comes from. Queues alternate with all of these, see queue.Queues.Next.
-type source uint8
-
-const (
-	noSource source = iota
-	fromDeadLetters
-	fromInbox
-	fromTimers
-	sources // their number
-)
-
-// rotation chooses among the sources round-robin, so that none starves.
-type rotation struct{ latest source }
-
-// choose returns the next source that is due, or noSource.
-func (r rotation) choose(isDue [sources]bool) source {
-	for i := range sources {
-		if s := (r.latest + 1 + i) % sources; isDue[s] {
-			return s
-		}
-	}
-	return noSource
-}
-
-// pass notes that a source has had its turn.
-func (r *rotation) pass(s source) {
-	if s != noSource {
-		r.latest = s
-	}
+// isStart reports whether an accepted message starts a process, enters a queue, or is the call of a triggered timer.
+func (d *durable) isStart(m *statev1.Message) bool {
+	method := d.activation.shard.kind.methods[m.GetMethod()]
+	return m.GetTimer() != "" || (method != nil && (method.process != nil || method.isAlwaysQueued()))
 }

@@ -17,6 +17,11 @@ func (a *Actor) Accepted(now int64) (sequence uint64, row *statev1.StoredTask, w
 	return a.items.Accepted(now)
 }
 
+func (a *Actor) AcceptedAhead(now int64, matches func(*statev1.Message) bool) (sequence uint64, row *statev1.StoredTask) {
+	a.assertLocked()
+	return a.items.AcceptedAhead(now, matches)
+}
+
 func (a *Actor) ArchiveProcesses(isNeeded func(*statev1.StoredTask) bool) (changes []Change) {
 	a.assertLocked()
 	return a.items.ArchiveProcesses(isNeeded)

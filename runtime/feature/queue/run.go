@@ -28,9 +28,6 @@ type Queues struct {
 	statuses  *Statuses
 	ownership *Ownership
 	meters    map[string]*rate.Meter
-	// latest is the method whose queue has had the latest turn. wasLatest is true if no other task has run since then.
-	latest    string
-	wasLatest bool
 	// stored is the number up to which the elements in the fronts are stored, and all that were added before storedAt are stored somewhere.
 	// isAwaited is true while a commit is to raise both.
 	stored    atomic.Uint64
@@ -41,9 +38,10 @@ type Queues struct {
 	storedRequests atomic.Uint64
 	// taken counts the elements that were taken from backlogs, up to maxReadAhead.
 	taken int
-	// runs counts the attempts of each method since the time posted.
-	runs   map[string]int
-	posted int64
+	// runs counts the attempts of each method since the time posted, and allRuns those of all.
+	runs    map[string]int
+	allRuns int
+	posted  int64
 }
 
 // New returns the queues of an actor of this kind. The statuses and the ownership are those of its shard.
@@ -52,42 +50,18 @@ func New(a feature.Actor, s Starter, k *Kind, statuses *Statuses, ownership *Own
 		meters: make(map[string]*rate.Meter), runs: make(map[string]int)}
 }
 
-// Next returns the next element that is due. The queues take turns with each other, and with the actor's other tasks if one of these is
-// due. Without an element, next is the time of one, or 0.
-func (qs *Queues) Next(now int64, isOtherDue bool) (number uint64, row *statev1.StoredTask, next int64) {
-	if qs.wasLatest && isOtherDue {
-		return 0, nil, 0
+// Next returns the next element of a queue, if one is due. Otherwise next is the time of one, or 0.
+func (qs *Queues) Next(q *journal.Queue, now int64) (number uint64, row *statev1.StoredTask, next int64) {
+	number, row, next = qs.actor.Journal().NextInQueue(q, now)
+	switch rules := qs.kind.rulesOf(q.Method); {
+	case row == nil:
+		return 0, nil, next
+	case rules == nil:
+		return 0, nil, now + int64(process.LookAgain)
+	case rules.GetIsProcess() || qs.isStored(number, row): // the start of a process has no effect outside
+		return number, row, 0
 	}
-	number, row, next = qs.next(now)
-	if row == nil {
-		qs.wasLatest = false
-	}
-	return number, row, next
-}
-
-// PassTurn is called when an element or another task of the actor begins.
-func (qs *Queues) PassTurn(isElement bool) { qs.wasLatest = isElement }
-
-func (qs *Queues) next(now int64) (_ uint64, _ *statev1.StoredTask, next int64) {
-	j := qs.actor.Journal()
-	all := j.Queues()
-	first := 0
-	for first < len(all) && all[first].Method <= qs.latest {
-		first++
-	}
-	for i := range all {
-		q := all[(first+i)%len(all)]
-		number, row, wait := j.NextInQueue(q, now)
-		switch rules := qs.kind.rulesOf(q.Method); {
-		case row == nil:
-			next = storedtask.Earliest(next, wait)
-		case rules == nil:
-			next = storedtask.Earliest(next, now+int64(process.LookAgain))
-		case rules.GetIsProcess() || qs.isStored(number, row): // the start of a process has no effect outside
-			return number, row, 0
-		}
-	}
-	return 0, nil, next
+	return 0, nil, 0
 }
 
 // NoteRequest is called before the change of an operator is submitted. No handler of an element runs until it is stored, because the change
@@ -127,7 +101,6 @@ func (qs *Queues) isStored(number uint64, row *statev1.StoredTask) bool {
 // Begin reports whether the turn of an element from Next may run now. Then the caller has to call End after it. runsHandler is false if the
 // turn only starts a process, or fails at once. After a failure, the actor has to be loaded again.
 func (qs *Queues) Begin(task storedtask.Attempt, runsHandler bool) (mayRun bool, fail *rpc.Failure) {
-	qs.latest = task.Method
 	if !runsHandler {
 		return true, nil
 	}
@@ -270,11 +243,12 @@ func (qs *Queues) BeginProcess(method string, number uint64) bool {
 func (qs *Queues) countRun(method string) {
 	qs.kind.byName[method].Runs.Add(1)
 	qs.runs[method]++
+	qs.allRuns++
 }
 
 // Post publishes the status of the queues for operators. While the actor is busy, it does that only now and then.
 func (qs *Queues) Post(now int64, isBusy bool) {
-	if isBusy && qs.runs[qs.latest] < postEvery && now-qs.posted < int64(postAfter) {
+	if isBusy && qs.allRuns < postEvery && now-qs.posted < int64(postAfter) {
 		return
 	}
 	j := qs.actor.Journal()
@@ -283,6 +257,7 @@ func (qs *Queues) Post(now int64, isBusy bool) {
 		qs.statuses.post(key, qs.kind.statusOf(j, q, now), qs.runs[q.Method])
 	}
 	clear(qs.runs)
+	qs.allRuns = 0
 	qs.posted = now
 }
 
