@@ -82,13 +82,12 @@ func (a *activation) messageBefore(c *call) uint64 {
 func (c *call) namesInInbox() []string {
 	switch {
 	case c.isMessage && c.task.Sender != 0 && !c.isOwn:
-		ofBroadcasts, ofMessages := journal.MessageSenders(c.callSession, c.task.Sender)
-		return []string{ofBroadcasts, ofMessages}
+		return journal.SendersOf(c.callSession, c.task.Sender)
 	case len(c.Chain) > 0:
 		name, key, _ := strings.Cut(c.Chain[len(c.Chain)-1], "/")
 		if kind, isKnown := c.activation.shard.node.Table.Kind(name); isKnown {
-			ofBroadcasts, ofMessages := journal.MessageSenders(guarantee.ShardCaller(name, kind.ShardOf(key)), outbox.SenderNumber(key))
-			return []string{c.sender(), ofBroadcasts, ofMessages}
+			shard := guarantee.ShardCaller(name, kind.ShardOf(key))
+			return append(journal.SendersOf(shard, outbox.SenderNumber(key)), c.sender())
 		}
 	}
 	return []string{c.sender()}

@@ -4,14 +4,18 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	"google.golang.org/protobuf/types/known/emptypb"
+
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
+	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/queues"
 )
@@ -307,4 +311,35 @@ func TestOwnMessagesDelayNoOtherSender(t *testing.T) {
 			})
 		})
 	}
+}
+
+// TestCallOfActorFollowsItsAcceptedBroadcasts has broadcasts that wait in the inbox, because the first one has failed once.
+func TestCallOfActorFollowsItsAcceptedBroadcasts(t *testing.T) {
+	withWorkers(t, func(w workers) {
+		var hasFailed atomic.Bool
+		w.Change(func(c *queues.Code) {
+			c.Job = func(context.Context, queues.Run) error {
+				if !hasFailed.Swap(true) {
+					return cajun.RetryIn(errors.New("planned"), slowRun)
+				}
+				<-time.After(slowRun)
+				return nil
+			}
+		})
+		w.Must(w.handle("sender", func(ctx context.Context, _ *queues.Worker) (err error) {
+			for _, n := range span(1, 6) {
+				err = errors.Join(err, cajun.SendAll(ctx, queuesv1cajun.WorkerPid.Plain, job(n), cajun.Keys{"w"}))
+			}
+			return err
+		}))
+		harness.Until(w, time.Minute, "the second broadcast runs", func() bool { return len(w.Runs("Plain")) >= 3 })
+
+		w.Must(w.handle("sender", func(ctx context.Context, a *queues.Worker) error {
+			done, err := queuesv1cajun.NewWorkerPid(a.Self, "w").Get(ctx, new(emptypb.Empty))
+			if got := done.GetNumbers(); !slices.Equal(got, span(1, 6)) {
+				w.Errorf("the call has run after the broadcasts %v", got)
+			}
+			return err
+		}))
+	})
 }

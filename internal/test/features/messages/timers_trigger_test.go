@@ -8,6 +8,7 @@ import (
 	"github.com/cajun-go/cajun"
 	queuesv1 "github.com/cajun-go/cajun/internal/test/support/gen/queues/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/queues/v1/queuesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/queues"
 )
 
@@ -41,5 +42,40 @@ func TestTriggerKeepsPause(t *testing.T) {
 				w.wantDone(1, 1, 1)
 			})
 		})
+	}
+}
+
+// TestOneShotTimerAlwaysAddsItsJob sets a timer again for each edit, as a debounce does. The jobs are slower than the edits.
+func TestOneShotTimerAlwaysAddsItsJob(t *testing.T) {
+	methods := map[string]func(queuesv1cajun.WorkerPid) jobMethod{
+		"message":  loose,
+		"workflow": func(p queuesv1cajun.WorkerPid) jobMethod { return p.StrictProcess },
+	}
+	for name, method := range methods {
+		for how, isTriggered := range map[string]bool{"due": false, "triggered": true} {
+			t.Run(name+", "+how, func(t *testing.T) {
+				withWorkers(t, func(w workers) {
+					w.Change(func(c *queues.Code) {
+						c.Job = func(context.Context, queues.Run) error {
+							<-time.After(10 * time.Second)
+							return nil
+						}
+					})
+					if name == "message" { // its handler would delay the edits
+						w.pause(method(w.worker))
+					}
+					for _, edit := range span(1, 4) {
+						w.Must(cajun.Schedule(w.Context(), method(w.worker), job(edit), cajun.Timer{Name: "publish", After: time.Second}))
+						if isTriggered {
+							w.Must(cajun.TimerOf(w.worker, "publish").Trigger(w.Context()))
+						}
+						harness.Pass(2 * time.Second)
+					}
+					w.resume(method(w.worker))
+					harness.Pass(time.Minute)
+					w.wantDone(1, 2, 3, 4)
+				})
+			})
+		}
 	}
 }
