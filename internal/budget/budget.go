@@ -37,7 +37,7 @@ const patience = time.Second
 // Room is the memory that a budget has.
 type Room struct {
 	Bytes int64
-	// IsHeapFull refuses all large charges. Calls can outlast their requests in mailboxes, where nobody charges them.
+	// IsHeapFull refuses all large charges. The heap also has what no client holds, such as actors.
 	IsHeapFull bool
 }
 

@@ -179,7 +179,7 @@ func (d *durable) hasProcesses() bool { return d.flags.Load()&flagProcesses != 0
 // hasQueues reports whether the actor has the row of a queue.
 func (d *durable) hasQueues() bool { return d.flags.Load()&flagQueues != 0 }
 
-// updateFlags updates flags, accepted and hold, which calls read without a lock, and the time of the lazy jobs. The caller holds
+// updateFlags updates flags, accepted and hold, which calls read without a lock, the time of the lazy jobs, and the budget. The caller holds
 // d.participant, as the journal asserts. Only the load needs no lock, see group.Participant.GuardJournal.
 func (d *durable) updateFlags() {
 	var flags uint32
@@ -198,6 +198,7 @@ func (d *durable) updateFlags() {
 	d.accepted.Store(d.journal.Unhandled())
 	d.hold.Store(d.journal.Hold())
 	d.planLazyJobs()
+	d.activation.countMessages(d.journal.MessageBytes().Kept)
 }
 
 // hasPending reports whether replies have to wait for a commit.

@@ -27,7 +27,7 @@ func (s *Shard) deliverOneWay(key string, c *call) *rpc.Failure {
 		return fail
 	}
 
-	_, fail = s.node.keepOneWay(s, s.id, s.epoch, key, c, func() *rpc.Failure { return s.node.noRoomInBuffer(s.id, key) })
+	_, fail = s.node.keepOneWay(s, s.id, s.epoch, key, c, func() *rpc.Failure { return s.node.noRoomInBuffer(s.id, key, c.weight()) })
 	return fail
 }
 
@@ -91,6 +91,7 @@ func (a *activation) bufferQueued() []*call {
 
 	var buffered []bufferedCall
 	for _, c := range leaving {
+		s.node.discharge(c)
 		if c.attempt > 0 { // its handler has begun once
 			s.node.handovers.noteDropped(s.id, 1)
 			continue
@@ -123,6 +124,7 @@ func (a *activation) takeBack(matches func(*call) bool) {
 	for _, buffered := range a.shard.node.handovers.take(a.shard, a.self.key, matches) {
 		c := buffered.call
 		c.activation = a
+		a.shard.node.charge(c, &a.rareFields().bulk)
 
 		if a.tail == nil {
 			a.head = c

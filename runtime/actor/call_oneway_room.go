@@ -4,8 +4,6 @@ import (
 	"errors"
 	"time"
 
-	"google.golang.org/protobuf/proto"
-
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/link"
@@ -17,38 +15,17 @@ import (
 )
 
 // This file decides whether there is room for a one-way call at AT_MOST_ONCE. A local caller gets the refusal. A caller on another node has
-// got nil already, so its call is kept as "excess": beyond the capacity of the mailbox, or in a handoff buffer. Package peer then holds back
-// the further calls of that node.
+// got nil already, so its call is kept as "excess": in a mailbox that has no room for it, or in a handoff buffer. Package peer then holds
+// back the further calls of that node.
 
-const (
-	// crowdedExcess is the weight of the excess calls from which a node is crowded. See peer.OneWayWeight.
-	crowdedExcess = 64 << 20
-	// minWindows is the least number of senders whose calls may still be on their way then.
-	minWindows = 16
-)
-
-// weightOf returns how much a call counts as excess.
-func weightOf(key string, c *call) int {
-	size := len(key) + proto.Size(c.req)
-	for name, value := range c.Headers {
-		size += len(name) + len(value)
-	}
-	return peer.OneWayWeight(size)
-}
-
-func (n *node) isCrowded() bool { return n.excess.Load() >= crowdedExcess }
-
-// noRoomForExcess returns the failure of a call for which even the excess has no room, or nil. Senders with backpressure stop earlier.
+// noRoomForExcess returns the failure of a call for which even the reserve of the budget has no room, or nil. Senders with backpressure
+// stop earlier.
 func (n *node) noRoomForExcess() *rpc.Failure {
-	if !n.isCrowded() {
-		return nil
-	}
-	onTheirWay := int64(max(n.View.Snapshot().Len(), minWindows)) * peer.OneWayWindow
-	if n.excess.Load() < crowdedExcess+onTheirWay {
+	if n.room.Calls.Fits(memory.Promised, 0, 0) {
 		return nil
 	}
 	return rpc.Because(rpc.NodeBusy, "node %s holds too many one-way calls for actors that are full or move: "+
-		"call less often, or shard the work over more actors", n.Node).Exceeds(cajunv1.Limit_LIMIT_MAILBOX)
+		"call less often, or raise its memory limit", n.Node).Exceeds(cajunv1.Limit_LIMIT_MAILBOX)
 }
 
 // mailboxFull returns the failure of a call to an actor for which so many calls wait.
@@ -68,40 +45,52 @@ func (s *Shard) noMemoryFor(key string) *rpc.Failure {
 	return s.kind.memoryFull(s.node)
 }
 
-// noRoomInBuffer returns the failure of a one-way call that would enter a handoff buffer, or nil.
-func (n *node) noRoomInBuffer(id state.Shard, key string) *rpc.Failure {
+// noRoomInBuffer returns the failure of a one-way call of this weight that would enter a handoff buffer, or nil.
+func (n *node) noRoomInBuffer(id state.Shard, key string, weight int64) *rpc.Failure {
 	k := n.Kinds[id.Kind]
 	if waiting := n.handovers.count(id, key); waiting >= k.capacity {
 		return k.mailboxFull(waiting)
 	}
-	if n.isCrowded() {
+	if !fitsOneWay(&n.room.Calls, n.handovers.weight(), weight) {
 		return rpc.Unavailable("the actor is moving to another node, and node %s holds too many one-way calls", n.Node)
 	}
 	return nil
 }
 
+// isCrowded reports whether other nodes have to ask before each one-way call.
+func (n *node) isCrowded() bool {
+	return n.room.Calls.IsCrowded() || n.room.Pressure() == memory.Refusing
+}
+
 // RoomFor answers a link.TaskAskForRoom. The failure is the one that a local caller would get now.
 func (sys *System) RoomFor(r *link.Request) (isCrowded bool, fail *rpc.Failure) {
-	isCrowded = sys.isCrowded() || sys.room.Pressure() == memory.Refusing
+	isCrowded = sys.isCrowded()
 	k := sys.Kinds[r.Kind]
 	if k == nil || int(r.Shard) >= len(k.shards) {
 		return isCrowded, nil
 	}
 
+	weight := peer.AskedWeight(r)
 	s := k.Shard(r.Shard)
 	if s == nil || s.phase.Load() != shardServing {
-		return isCrowded, sys.noRoomInBuffer(state.Shard{Kind: r.Kind, Number: r.Shard}, r.Key)
+		return isCrowded, sys.noRoomInBuffer(state.Shard{Kind: r.Kind, Number: r.Shard}, r.Key, weight)
 	}
 	a := s.find(r.Key)
+	if a == nil && !fitsOneWay(&sys.room.Calls, 0, weight) {
+		return isCrowded, k.callsFillMemory()
+	}
 	if a == nil {
 		return isCrowded, s.noMemoryFor(r.Key)
 	}
 
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.dropWithdrawn(k.capacity)
-	if int(a.queued) >= k.capacity {
+	a.dropWithdrawn()
+	switch {
+	case int(a.queued) >= k.capacity:
 		return isCrowded, k.mailboxFull(int(a.queued))
+	case !fitsOneWay(&sys.room.Calls, a.weightOfCalls(), weight):
+		return isCrowded, k.callsFillMemory()
 	}
 	return isCrowded, nil
 }
@@ -118,7 +107,7 @@ func (sys *System) acceptOneWay(s *Shard, to *callee, session string, r *link.Re
 	if isFull {
 		sys.Network.ReportFull(session, rpc.ActorID{Kind: r.Kind, Key: r.Key})
 	}
-	if sys.room.Pressure() == memory.Refusing {
+	if sys.isCrowded() {
 		sys.Network.ReportFull(session, rpc.ActorID{})
 	}
 	return fail
@@ -140,6 +129,7 @@ func (n *node) keepOneWay(s *Shard, id state.Shard, epoch uint64, key string, c 
 			c.acceptedBefore = s.outbox.Sequencer.Last()
 		}
 
+		c.weigh()
 		if fail := noRoom(); fail != nil {
 			return true, fail
 		}
@@ -156,29 +146,12 @@ func (s *Shard) deliverExcess(key string, c *call, noRoom func() *rpc.Failure) *
 		return fail
 	}
 
-	c.extras().excess = weightOf(key, c)
+	c.extras().isExcess = true
 	fail := s.deliver(key, c)
 	if fail != nil {
-		c.excess = 0
+		c.isExcess = false
 	}
 	return fail
-}
-
-// countExcess notes that an excess call enters the mailbox. The caller holds a.mu.
-func (a *activation) countExcess(c *call) {
-	invariant.Held(&a.mu)
-
-	a.rareFields().excess++
-	a.shard.node.excess.Add(int64(c.excess))
-}
-
-// releaseExcess notes that an excess call leaves the mailbox. The caller holds a.mu.
-func (a *activation) releaseExcess(c *call) {
-	invariant.Held(&a.mu)
-
-	a.rareFields().excess--
-	a.shard.node.excess.Add(-int64(c.excess))
-	c.excess = 0
 }
 
 // queuedWithoutExcess returns how many calls take the places that the mailbox has for running work. The caller holds a.mu.

@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"math"
 	"strings"
 	"time"
 
@@ -147,7 +148,7 @@ func (a *activation) handleAccepted(first uint64, before *call) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if before.followsAccepted(first, row.GetSender()) {
-		before.pauses++
+		before.pauses = min(before.pauses, math.MaxUint8-1) + 1
 		a.moveToEnd(before)
 		othersWaited := min(time.Since(began), time.Second)
 		a.pause(before, turnBackoff.Pause(int(before.pauses))+othersWaited)

@@ -6,10 +6,12 @@ import (
 	"maps"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/runtime/call/peer"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
 	"github.com/cajun-go/cajun/state"
 )
@@ -33,8 +35,6 @@ type bufferedCall struct {
 	call  *call
 	key   string
 	epoch uint64
-	// excess is what the call adds to node.excess. It is 0 for a call from a mailbox, which is in memory already.
-	excess int
 }
 
 // newBufferedCall returns a copy of a call that has not started, without its place in a mailbox and a lane.
@@ -43,6 +43,7 @@ func newBufferedCall(key string, epoch uint64, c *call) bufferedCall {
 		began: c.began, callExtras: c.callExtras}
 	copied.acceptedBefore = c.acceptedBefore
 	copied.deadline = c.deadline
+	copied.weigh()
 	return bufferedCall{call: copied, key: key, epoch: epoch}
 }
 
@@ -54,6 +55,8 @@ type handovers struct {
 	// byShard has an entry for each shard of the hosted kinds that was served, or had buffered calls.
 	byShard map[state.Shard]*handover
 	calls   int
+	// bulk is the charge.holder of these calls.
+	bulk atomic.Int64
 	// active counts the shards with a goroutine.
 	active int
 	// dropped counts the calls that no warning has reported yet.
@@ -101,7 +104,6 @@ func (hs *handovers) buffer(id state.Shard, c bufferedCall) (served *Shard) {
 	}
 
 	h := hs.ofLocked(id)
-	c.excess = weightOf(c.key, c.call)
 	hs.addLocked(h, c)
 	h.byKey[c.key] = append(h.byKey[c.key], c)
 	return nil
@@ -112,6 +114,13 @@ func (hs *handovers) count(id state.Shard, key string) int {
 	hs.mu.Lock()
 	defer hs.mu.Unlock()
 	return len(hs.ofLocked(id).byKey[key])
+}
+
+// weight returns how much of the budget for calls all buffers have.
+func (hs *handovers) weight() int64 {
+	hs.mu.Lock()
+	defer hs.mu.Unlock()
+	return int64(hs.calls)*peer.MinWeight + hs.bulk.Load()
 }
 
 // bufferFirst keeps the calls from the mailbox of one actor. They come before those that are buffered already.
@@ -136,7 +145,7 @@ func (hs *handovers) addLocked(h *handover, c bufferedCall) {
 	invariant.Held(&hs.mu)
 
 	hs.calls++
-	hs.node.excess.Add(int64(c.excess))
+	hs.node.charge(c.call, &hs.bulk)
 	if h.byKey == nil {
 		h.byKey = make(map[string][]bufferedCall)
 	}
@@ -166,7 +175,7 @@ func (hs *handovers) removeLocked(h *handover, key string, matches func(buffered
 		}
 		removed = append(removed, c)
 		hs.calls--
-		hs.node.excess.Add(-int64(c.excess))
+		hs.node.discharge(c.call)
 	}
 
 	if len(kept) == 0 {

@@ -28,11 +28,12 @@ func newShard(n *node, k *Hosted, id state.Shard, epoch uint64, afterCrash bool)
 		idle: sleep.NewBell(), actors: make(map[string]*activation)}
 	s.ctx, s.cancel = context.WithCancelCause(n.Context)
 	s.ends = newShardEnds(s.ctx)
+	s.messages.budget = &n.room.Messages
 	s.stored = journal.Shard{Journal: n.journal, ID: id, Fence: s.fence(), Index: k.index, TTL: k.ttl, KeepsPast: k.processes.KeepsPast,
 		LatestWake: k.latestWake, ClusterVersion: n.clusterVersion}
 	takeover := attempt.Takeover{Epoch: epoch, AfterCrash: afterCrash, Began: n.Clock.Now()}
 	s.outbox = outbox.New(outbox.Config{Shard: s, ID: id, Context: s.ctx, Takeover: takeover, Quarantine: &n.suspects,
-		Clock: n.Clock, Workers: n.outboxes,
+		Clock: n.Clock, Workers: n.outboxes, CountBytes: s.messages.add,
 		Metrics: k.metrics, LogsKeys: n.LogsKeys, Logger: n.Logger, DeadLetter: func(key string, m *statev1.Message, reason string) {
 			s.notify(NoticeDeadLetter, key, "a message to "+m.GetKind()+"."+m.GetMethod()+" failed again and again", reason)
 		}})
@@ -196,6 +197,7 @@ func (s *Shard) drop(cause error, why instanceEnd) {
 	s.cancel(cause)
 	s.backlog.Close() // the store takes these turns unless the next owner is faster
 	s.agenda.Stop()
+	s.messages.end()
 
 	s.endSuspendedStamps()
 	all := s.all()

@@ -109,6 +109,9 @@ func (d *durable) accept(c *call, w *journal.Write) *rpc.Failure {
 
 	m, from, fail := c.ownMessage()
 	if fail == nil {
+		fail = d.roomToAccept(c, m)
+	}
+	if fail == nil {
 		fail = d.acceptLarge(c, m, from)
 	}
 	if fail != nil {

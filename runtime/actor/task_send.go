@@ -122,6 +122,9 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 	case tooMany != nil:
 		return tooMany
 	default:
+		if fail := e.roomInBudget(c, m); fail != nil {
+			return fail
+		}
 		e.send(out, o.ActorID, m)
 	}
 	return nil

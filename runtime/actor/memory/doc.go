@@ -11,5 +11,7 @@
 // The heap also has the program's own data, and the actors of other nodes in the process. The removal of this node's actors
 // does not free them, so the Keeper estimates their size, and leaves its actors some room above it (share.go).
 //
+// Waiting calls and stored messages stay whichever actor leaves. Two budgets bound them (budget.go).
+//
 // The package changes no setting of the Go runtime. It only starts garbage collections.
 package memory

@@ -34,7 +34,11 @@ type Config struct {
 type Keeper struct {
 	Config
 	// Bell rings if Step has to run before its time.
-	Bell     sleep.Bell
+	Bell sleep.Bell
+	// Calls counts the calls that have no result yet, and Messages the stored messages in memory. They are apart, because a message
+	// leaves the second budget only after its call has passed the first.
+	Calls, Messages Budget
+
 	pressure atomic.Int32
 	// isLimited is false while the process has no limit. Enter then takes no lock.
 	isLimited atomic.Bool
@@ -86,6 +90,7 @@ type Keeper struct {
 // New returns a Keeper. Its owner has to call Step.
 func New(c Config) *Keeper {
 	k := &Keeper{Config: c, Bell: sleep.NewBell(), stalled: make(chan struct{})}
+	k.resizeBudgets(c.Limit)
 	if c.Gauge != nil {
 		k.mu.Lock()
 		k.read()
@@ -169,6 +174,12 @@ func (k *Keeper) read() {
 	}
 	k.states.advance(k.marks)
 	k.isLimited.Store(k.marks.limit > 0)
+	k.resizeBudgets(k.marks.limit)
+}
+
+func (k *Keeper) resizeBudgets(limit int64) {
+	k.Calls.resize(limit)
+	k.Messages.resize(limit)
 }
 
 const (

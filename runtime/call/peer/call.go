@@ -52,27 +52,33 @@ type request struct {
 
 // Post sends a one-way call to the peer, unless its actor is full.
 func Post(ctx context.Context, p *Peer, c *rpc.Call) *rpc.Failure {
-	if fail := p.awaitRoom(ctx, c); fail != nil {
+	weight := weightOf(c)
+	if fail := p.awaitRoom(ctx, c, weight); fail != nil {
 		return fail
 	}
-	return Forward(ctx, p, c)
+	return p.post(ctx, c, weight)
 }
 
 // Forward is Post for a call whose caller has got nil already. So it is sent even if its actor is full.
 func Forward(ctx context.Context, p *Peer, c *rpc.Call) *rpc.Failure {
+	weight := weightOf(c)
+	p.backpressure.taken.Add(weight)
+	return p.post(ctx, c, weight)
+}
+
+// post sends a one-way call that has a place in the window.
+func (p *Peer) post(ctx context.Context, c *rpc.Call, weight int64) *rpc.Failure {
+	defer p.countOneWay(weight)
+
 	r := p.requests.Get().(*request)
 	defer p.requests.Put(r)
 	r.peer = p
 	r.events = nil
 
-	fail := r.encode(c, c.Now())
-	if fail == nil {
-		fail = r.send(ctx, c)
+	if fail := r.encode(c, c.Now()); fail != nil {
+		return fail
 	}
-	if fail == nil {
-		p.countOneWay(len(r.frame.Payload))
-	}
-	return fail
+	return r.send(ctx, c)
 }
 
 // Call makes an attempt of a call at the peer, and waits for its result. The parameter events reads the stream that the call opens, or

@@ -6,10 +6,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/mono"
+	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
@@ -18,9 +20,9 @@ import (
 // takes it even if the mailbox is full, and the sender holds back further calls:
 //
 //  1. The receiver reports each actor that is full (link.TaskReportFull). Before a call to such an actor, the sender asks whether it has room
-//     again (link.TaskAskForRoom). If not, the call fails as a local one would.
+//     again for a call of this weight (link.TaskAskForRoom). If not, the call fails as a local one would.
 //  2. The sender is at most OneWayWindow ahead of the last answer, because a report can be late or lost. It asks in the background, so calls
-//     wait only if the receiver falls behind.
+//     wait only if the receiver falls behind. A call takes its place in the window before it is sent, so concurrent calls cannot overrun it.
 //  3. A receiver that holds too many calls answers that it is crowded. That closes the window, so that each call asks first.
 //
 // The window begins closed. So no call is sent before the receiver knows its sender as a member.
@@ -28,8 +30,8 @@ import (
 const (
 	// OneWayWindow bounds the weight of the one-way calls that a node has sent to another one since the last answer.
 	OneWayWindow = 4 << 20
-	// minWeight is about what a call takes in memory besides its request, in bytes.
-	minWeight = 1 << 10
+	// MinWeight is about what a call with a small request takes in memory, in bytes.
+	MinWeight = 1 << 10
 	// askEvery is the weight after which a node asks in the background.
 	askEvery = OneWayWindow / 4
 	// askTimeout bounds the wait for an answer, and the time to send a report.
@@ -39,12 +41,33 @@ const (
 )
 
 // OneWayWeight returns how much a one-way call with a request of this size counts, in bytes.
-func OneWayWeight(size int) int { return max(size, minWeight) }
+func OneWayWeight(size int) int { return max(size, MinWeight) }
+
+// weightOf returns how much a one-way call counts in the window.
+func weightOf(c *rpc.Call) int64 {
+	size := len(c.Payload) + proto.Size(c.Request)
+	for name, value := range c.Headers {
+		size += len(name) + len(value)
+	}
+	return int64(OneWayWeight(size))
+}
+
+// AskedWeight returns about how much memory the call needs that a link.TaskAskForRoom is about: its receiver may keep the request twice.
+// Older nodes do not tell the weight.
+func AskedWeight(question *link.Request) int64 {
+	return 2 * int64(min(max(question.Task.Sequence, MinWeight), OneWayWindow))
+}
+
+// windowBackoff is the pause of a call for which other calls have left no room in the window.
+var windowBackoff = sleep.Backoff{First: time.Millisecond, Longest: 50 * time.Millisecond}
 
 // backpressure is what a node knows about the room for its one-way calls at a peer.
 type backpressure struct {
-	// sent is the weight of all calls so far. A call asks first unless that is below allowed.
-	sent, allowed atomic.Int64
+	// taken is the weight of all calls that have got a place in the window. sent lacks those that have yet to reach the link. answered
+	// is what sent was before the latest question that has an answer.
+	taken, sent, answered atomic.Int64
+	// isOpen is false while each call asks first.
+	isOpen atomic.Bool
 	// hasFull is true unless full is empty.
 	hasFull atomic.Bool
 
@@ -54,7 +77,7 @@ type backpressure struct {
 
 // mustAsk reports whether a call to an actor has to ask for room first.
 func (b *backpressure) mustAsk(to rpc.ActorID) bool {
-	if b.sent.Load() >= b.allowed.Load() {
+	if !b.isOpen.Load() {
 		return true
 	}
 	if !b.hasFull.Load() {
@@ -66,10 +89,24 @@ func (b *backpressure) mustAsk(to rpc.ActorID) bool {
 	return b.full[to]
 }
 
+// take gives a call a place in the window. It returns false if there is none.
+func (b *backpressure) take(weight int64) bool {
+	for {
+		taken := b.taken.Load()
+		if taken-b.answered.Load() >= OneWayWindow {
+			return false
+		}
+		isTaken := b.taken.CompareAndSwap(taken, taken+weight)
+		if isTaken {
+			return true
+		}
+	}
+}
+
 // noteFull takes a report. One without a key closes the window.
 func (b *backpressure) noteFull(id rpc.ActorID) {
 	if id.Key == "" {
-		b.allowed.Store(0)
+		b.isOpen.Store(false)
 		return
 	}
 
@@ -88,24 +125,38 @@ func (b *backpressure) noteRoom(id rpc.ActorID, sent int64, isCrowded bool) {
 	defer b.mu.Unlock()
 	delete(b.full, id)
 	b.hasFull.Store(len(b.full) > 0)
+	b.isOpen.Store(!isCrowded)
+	b.answered.Store(max(b.answered.Load(), sent))
+}
 
-	if isCrowded {
-		b.allowed.Store(0)
-	} else {
-		b.allowed.Store(max(b.allowed.Load(), sent+OneWayWindow))
+// awaitRoom returns nil if a one-way call has got a place in the window. After a failure, the call was not sent.
+func (p *Peer) awaitRoom(ctx context.Context, c *rpc.Call, weight int64) *rpc.Failure {
+	b := &p.backpressure
+	mustAsk := b.mustAsk(c.ActorID)
+	for questions := 0; ; questions++ {
+		if !mustAsk {
+			hasPlace := b.take(weight)
+			if hasPlace {
+				return nil
+			}
+		}
+
+		if questions > 0 {
+			sleep.For(ctx, min(windowBackoff.Pause(questions), mono.Until(c.Deadline))) // the question finds that the time is over
+		}
+		if fail := p.ask(ctx, c, weight); fail != nil {
+			return fail
+		}
+		mustAsk = false
 	}
 }
 
-// awaitRoom returns nil if a one-way call may be sent. After a failure, the call was not sent.
-func (p *Peer) awaitRoom(ctx context.Context, c *rpc.Call) *rpc.Failure {
-	if !p.backpressure.mustAsk(c.ActorID) {
-		return nil
-	}
-
+// ask is askForRoom for a call that waits for the answer.
+func (p *Peer) ask(ctx context.Context, c *rpc.Call, weight int64) *rpc.Failure {
 	c.HasWaited = true
 	asking, cancel := context.WithTimeout(ctx, min(askTimeout, mono.Until(c.Deadline)))
 	defer cancel()
-	fail := p.askForRoom(asking, c.ActorID, c.Shard)
+	fail := p.askForRoom(asking, c.ActorID, c.Shard, weight)
 
 	switch {
 	case fail == nil:
@@ -121,10 +172,11 @@ func (p *Peer) awaitRoom(ctx context.Context, c *rpc.Call) *rpc.Failure {
 }
 
 // askForRoom returns the failure of a one-way call that would arrive now, or nil. A question without an actor only moves the window.
-func (p *Peer) askForRoom(ctx context.Context, id rpc.ActorID, shard uint32) *rpc.Failure {
+func (p *Peer) askForRoom(ctx context.Context, id rpc.ActorID, shard uint32, weight int64) *rpc.Failure {
 	question := rpc.NodeCall(ctx, link.TaskAskForRoom, nil, rpc.TypeOf[*wrapperspb.BoolValue]())
 	question.ActorID = id
 	question.Shard = shard
+	question.Task.Sequence = uint64(weight)
 
 	sent := p.backpressure.sent.Load()
 	r := Call(ctx, p, question, nil)
@@ -140,14 +192,13 @@ func (p *Peer) AnswerAboutRoom(id uint64, isCrowded bool) {
 	p.Tasks.Go(func() { p.Respond(id, rpc.Result{Message: wrapperspb.Bool(isCrowded)}) })
 }
 
-// countOneWay counts a call that was sent, and moves the window in time.
-func (p *Peer) countOneWay(size int) {
-	weight := int64(OneWayWeight(size))
+// countOneWay counts a call that has a place in the window, whether the link has taken it or not. It moves the window in time.
+func (p *Peer) countOneWay(weight int64) {
 	sent := p.backpressure.sent.Add(weight)
 	isDue := sent/askEvery != (sent-weight)/askEvery
 	if isDue {
 		p.run(askTimeout, func(ctx context.Context) {
-			_ = p.askForRoom(ctx, rpc.ActorID{}, 0) // otherwise a call asks at the end of the window
+			_ = p.askForRoom(ctx, rpc.ActorID{}, 0, 0) // otherwise a call asks at the end of the window
 		})
 	}
 }

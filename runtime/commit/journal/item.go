@@ -36,7 +36,8 @@ type items struct {
 	// values is nil until the actor has a large value.
 	values *values
 	// bytes is the total size of the items.
-	bytes int
+	bytes        int
+	messageBytes MessageBytes
 	// sending and handling order the dead letters by the time of their next retry: sending those to other actors, and handling those
 	// that the actor handles itself.
 	sending, handling schedule
@@ -158,7 +159,9 @@ func (it *items) apply(c Change) {
 	var old *statev1.StoredTask
 	if table := it.table(prefix); table != nil {
 		old = (*table)[numberInName(rest)]
+		before := it.bytes
 		*table = assignRow(it, *table, numberInName(rest), c.row)
+		it.messageBytes.add(prefix, it.bytes-before)
 	}
 	switch prefix {
 	case deadRow:

@@ -116,7 +116,8 @@ func (r tasks) push(t *Turn, rules *statev1.QueueRules, row *statev1.StoredTask)
 	if stored == nil && q != nil {
 		stored = q.Queue
 	}
-	if stored.GetAdded() == stored.GetTaken() && q.HasRoom() && len(t.Changes) < maxDirect && proto.Size(row) < journal.FrontStepBytes/maxDirect {
+	hasRoom := q.HasRoom() && (!r.IsCrowded || q.Waiting() == 0)
+	if stored.GetAdded() == stored.GetTaken() && hasRoom && len(t.Changes) < maxDirect && proto.Size(row) < journal.FrontStepBytes/maxDirect {
 		if stored == nil {
 			t.Changes = t.Changes.WithQueue(method, &statev1.Queue{Rules: rules})
 		}

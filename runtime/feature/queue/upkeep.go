@@ -71,6 +71,9 @@ func (qs *Queues) refillAll() (err error) {
 		if len(q.First()) == 0 && qs.startsMany(q) { // the others need no row in the front
 			wanted = 1
 		}
+		if a.Tasks().IsCrowded {
+			wanted = 1
+		}
 
 		w := journal.Write{Cause: journal.ByUpkeep, Wakes: true}
 		err = qs.take(&w, q, wanted, journal.PutFront)

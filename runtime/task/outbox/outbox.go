@@ -110,6 +110,8 @@ type Config struct {
 	Quarantine *attempt.Quarantine
 	Clock      attempt.Clock
 	Workers    *Workers
+	// CountBytes gets each change of the size of the messages in the queues. It may be nil.
+	CountBytes func(int)
 	// Metrics counts the dead letters. It is nil without metrics.
 	Metrics *telemetry.KindCounters
 	// LogsKeys is true if log lines may contain the keys of actors.
@@ -281,6 +283,8 @@ func (o *Outbox) Add(sender string, messages []journal.Outgoing, repeat bool) {
 		e.mayHaveRun = repeat && o.MayHaveRun(m.Sequence, e.retry.GetRetryNanos())
 		q.stored[m.Sequence] = e
 		q.insert(e)
+		e.size = SizeOf(e.message)
+		o.count(e.size)
 		o.undelivered.Add(1)
 		o.Sequencer.track(to, m.Sequence)
 		o.endLetter(sender, Reservation{to, m.Sequence}) // an operator may have sent it again

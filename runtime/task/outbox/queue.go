@@ -75,6 +75,8 @@ type entry struct {
 	sequence uint64
 	message  *statev1.Message
 	retry    *statev1.RetryState
+	// size is what Config.CountBytes has got for the message.
+	size int
 	// deadLetter is the row of a dead letter that is sent again, or nil.
 	deadLetter *statev1.StoredTask
 	// isExcepted is true while the watermark passes the message. See exceptWaiting.
@@ -394,6 +396,9 @@ func (q *queue) finish(first *entry, deadLetter *statev1.StoredTask, more ...jou
 func (q *queue) forget(e *entry, deadLetter *statev1.StoredTask) {
 	o := q.outbox
 	o.mu.Lock()
+	if kept := q.stored[e.sequence]; kept != nil { // a removal can be stored twice
+		o.count(-kept.size)
+	}
 	delete(q.stored, e.sequence)
 	if !journal.BlocksSender(deadLetter) {
 		o.endLetter(q.id.sender, Reservation{q.id.receiver, e.sequence})

@@ -30,6 +30,8 @@ type Rules struct {
 	Processes *process.Processes
 	// CallTimeout is how long a handler may run whose method declares no timeout.
 	CallTimeout time.Duration
+	// IsCrowded is true if the node has little memory left for messages. The fronts of queues then take one element at a time.
+	IsCrowded bool
 }
 
 func (r Rules) now() int64 { return r.Outbox.Clock.Now() }

@@ -21,6 +21,11 @@ const workloadVariable = "CAJUN_TEST_WORKLOAD"
 
 // TestMain also runs the child processes.
 func TestMain(m *testing.M) {
+	if database := os.Getenv(floodedVariable); database != "" {
+		runFloodedHost(database)
+		return
+	}
+
 	settings := os.Getenv(workloadVariable)
 	if settings == "" {
 		os.Exit(m.Run())

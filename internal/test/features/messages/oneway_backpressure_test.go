@@ -14,10 +14,13 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/neutral"
 	"github.com/cajun-go/cajun/link"
+	"github.com/cajun-go/cajun/runtime/actor/memory"
 	"github.com/cajun-go/cajun/runtime/call/peer"
+	"github.com/cajun-go/cajun/runtime/engine"
 )
 
 const printerCapacity = 8
@@ -69,7 +72,7 @@ type printers struct {
 	printed int
 }
 
-func withPrinters(t *testing.T, nodes int, test func(w *printers)) {
+func withPrinters(t *testing.T, nodes int, test func(w *printers), opts ...cajun.Option) {
 	harness.FakeTime(t, func(t *testing.T) {
 		w := &printers{paper: make(chan struct{})}
 		w.refill = sync.OnceFunc(func() { close(w.paper) })
@@ -81,7 +84,7 @@ func withPrinters(t *testing.T, nodes int, test func(w *printers)) {
 			}
 			return &printer{w, self}, nil
 		}
-		w.World = harness.Start(t, nodes, w.log.Option(), cajun.Host(printerKind, spawn,
+		w.World = harness.Start(t, nodes, w.log.Option(), cajun.Options(opts...), cajun.Host(printerKind, spawn,
 			cajun.HandleOneWay(printerSubmit, (*printer).Submit), cajun.Handle(printerPing, (*printer).Ping), cajun.Handle(printerRelay, (*printer).Relay)))
 		test(w)
 	})
@@ -192,8 +195,12 @@ func TestLargeCallsOnASlowLinkAreBounded(t *testing.T) {
 	})
 }
 
-// TestFloodsOfManyActorsAreBounded: each actor gets a burst before its report arrives, until the node is crowded.
+// TestFloodsOfManyActorsAreBounded: each actor gets a burst before its report arrives, until the budget for calls is full. That has 64 MiB.
 func TestFloodsOfManyActorsAreBounded(t *testing.T) {
+	limit := extend.WithConfig(func(c *engine.Config) error {
+		c.Gauge = emptyHeap{limit: 512 << 20}
+		return nil
+	})
 	withPrinters(t, 1, func(w *printers) {
 		w.owner("main")
 		page := strings.Repeat("x", peer.OneWayWindow/4)
@@ -212,8 +219,14 @@ func TestFloodsOfManyActorsAreBounded(t *testing.T) {
 			w.Errorf("the node holds %d MiB beyond its mailboxes", large)
 		}
 		w.wantAllPrinted()
-	})
+	}, limit)
 }
+
+// emptyHeap is a memory.Gauge that has only a limit.
+type emptyHeap struct{ limit int64 }
+
+func (h emptyHeap) Read() memory.Reading { return memory.Reading{GoLimit: h.limit, Percent: 100} }
+func (emptyHeap) Collect(bool)           {}
 
 func TestFloodDuringAHandoffLosesNothing(t *testing.T) {
 	withPrinters(t, 2, func(w *printers) {
