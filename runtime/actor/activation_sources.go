@@ -82,7 +82,7 @@ func (a *activation) takeTurn() (c *call, next int) {
 		isLoaded := a.actor != nil || a.durable != nil
 		switch {
 		case s == fromBackground:
-			a.background.want = notWanted
+			a.background.isWanted = false
 			next = nextBackground
 		case s == fromStoring && hasChoice && isLoaded:
 			w.toStore = a.queued

@@ -49,7 +49,7 @@ func (w *loadWatch) review() {
 		w.timer.Stop()
 	}
 
-	for w.ctx.Err() == nil && a.background.want == notWanted {
+	for w.ctx.Err() == nil && !a.background.isWanted {
 		c := a.lastAwaited(mono.Now())
 		if c == nil {
 			w.giveUp(errUnwanted)

@@ -165,7 +165,7 @@ func (a *activation) hasWork() bool {
 
 	isDecided := a.lock != nil && a.lock.decision != nil
 	hasOpenGroup := a.durable != nil && a.durable.participant.IsOpen()
-	return a.head != nil || a.departure == departWhenEmpty || a.background.want != notWanted || isDecided || hasOpenGroup
+	return a.head != nil || a.departure == departWhenEmpty || a.background.isWanted || isDecided || hasOpenGroup
 }
 
 // observe reports the duration of a turn to the inlinePolicy of the method.

@@ -55,7 +55,7 @@ func (a *activation) continuesWithoutAgenda(d *durable) bool {
 
 	a.mu.Lock()
 	awaitsAdmission := a.background.pending != nil && a.background.pending.task != nil
-	hasWork := a.head != nil || a.lock != nil || a.background.want != notWanted || awaitsAdmission
+	hasWork := a.head != nil || a.lock != nil || a.background.isWanted || awaitsAdmission
 	a.mu.Unlock()
 
 	return hasWork || s.phase.Load() != shardServing || s.ctx.Err() != nil || s.node.Session.Get().CheckAt(time.Now()) != nil

@@ -98,6 +98,7 @@ func (r Rules) runTimer(name string, row *statev1.StoredTask, from Origin, hops 
 	}
 	call.DueNanos = r.now()
 	call.Ticks = 1
+	call.Sender = call.GetCallId() // as for a tick, no message waits for its retries
 
 	changes := []journal.Change{journal.PutInbox(number, call)}
 	if isOneShot {

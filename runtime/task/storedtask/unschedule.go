@@ -45,7 +45,25 @@ func (r Rules) Unschedule(before journal.Pending, name string) (journal.Pending,
 			changes = append(changes, journal.RemoveProcess(number))
 		}
 	}
+	changes = append(changes, r.dropFailedTriggers(hashOfTimer(name))...)
 	return append(changes, journal.RemoveTimer(name)), nil
+}
+
+// dropFailedTriggers returns the removal of a timer's triggered calls that are retried outside of queues. A call that has not failed still
+// runs, because its trigger may have come right before the removal.
+func (r Rules) dropFailedTriggers(hash uint64) (changes []journal.Change) {
+	for number, row := range r.Journal.Received {
+		if isOfTimer(row, hash) && journal.HasFailed(row.GetRetry()) {
+			changes = append(changes, journal.RemoveInbox(number))
+		}
+	}
+	for number, row := range r.Journal.RetriedHere {
+		isMessage := row.GetStartedNanos() == 0 && row.GetAddedNanos() == 0
+		if isMessage && isOfTimer(row, hash) {
+			changes = append(changes, journal.RemoveDead(number))
+		}
+	}
+	return changes[:min(len(changes), journal.FrontStep)]
 }
 
 // isSuspect reports whether a process may have run at a crash. Its first attempt may have had an effect then, and has left no trace.

@@ -2,6 +2,7 @@ package messages
 
 import (
 	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -78,4 +79,38 @@ func TestOneShotTimerAlwaysAddsItsJob(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestUnscheduleEndsRetriesOfTrigger removes a timer whose triggered call fails. As for a tick, its retries end.
+func TestUnscheduleEndsRetriesOfTrigger(t *testing.T) {
+	plain := func(p queuesv1cajun.WorkerPid) jobMethod { return p.Plain }
+	for name, method := range map[string]func(queuesv1cajun.WorkerPid) jobMethod{"message": plain, "queue": loose} {
+		for when, wait := range map[string]time.Duration{"soon": time.Second, "late": time.Hour} {
+			t.Run(name+", "+when, func(t *testing.T) {
+				withWorkers(t, func(w workers) {
+					w.failing(errors.New("planned"), 1)
+					w.Must(cajun.Schedule(w.Context(), method(w.worker), job(1), cajun.Timer{Name: "sync", After: 48 * time.Hour, Every: 48 * time.Hour}))
+					w.Must(cajun.TimerOf(w.worker, "sync").Trigger(w.Context()))
+					w.Advance(wait)
+
+					w.Must(cajun.Unschedule(w.Context(), w.worker, "sync"))
+					w.failing(nil)
+					w.Advance(10 * time.Minute)
+					w.wantDone()
+				})
+			})
+		}
+	}
+}
+
+// TestFailingTriggerBlocksNoMessage lets a handler trigger a timer whose call fails. As after a failed tick, the actor's own messages go on.
+func TestFailingTriggerBlocksNoMessage(t *testing.T) {
+	withWorkers(t, func(w workers) {
+		w.failing(errors.New("planned"), 1)
+		w.Must(cajun.Schedule(w.Context(), w.worker.Plain, job(1), cajun.Timer{Name: "sync", After: time.Hour}))
+		w.Must(w.handle("w", func(ctx context.Context, a *queues.Worker) error { return cajun.TimerOf(a.Pid, "sync").Trigger(ctx) }))
+		w.Must(w.handle("w", func(ctx context.Context, a *queues.Worker) error { return a.Pid.Plain(ctx, job(2)) }))
+		w.Advance(10 * time.Second)
+		w.wantDone(2)
+	})
 }
