@@ -194,6 +194,7 @@ func TestInboxesShareTheBudget(t *testing.T) {
 func TestOutboxesShareTheBudget(t *testing.T) {
 	withDepots(t, 1, func(w *depots) {
 		send := func(from any, script string) bool {
+			defer synctest.Wait() // the outbox takes the messages after the commit
 			_, err := depotCall.Call(w.TB.Context(), depotAt(w.Client(), from), parcelOf(script, 0))
 			if err == nil {
 				return w.note(err, nil)
@@ -203,7 +204,6 @@ func TestOutboxesShareTheBudget(t *testing.T) {
 		}
 		w.block("relay")
 		w.flood(budget/letter/5, func(i int) bool { return send(i, "send relay 5 send sink 2") })
-		synctest.Wait()
 		w.wantAllHandled()
 		if !send("other", "send sink 5") {
 			w.Error("a message is refused although all are handled")
@@ -230,6 +230,7 @@ func TestQueuesTakeMoreThanTheBudget(t *testing.T) {
 			w.note(depotJob.Send(w.TB.Context(), depotAt(w.Client(), "deep"), parcelOf("fail", letter)), nil)
 		}
 		w.flood(budget/(letter-16<<10), func(i int) bool {
+			defer synctest.Wait() // the element enters the front after the reply
 			return w.note(depotJob.Send(w.TB.Context(), depotAt(w.Client(), i), parcelOf("fail", letter)), cajun.ErrMemoryFull)
 		})
 		w.wantAllHandled()
