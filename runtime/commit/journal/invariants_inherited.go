@@ -142,11 +142,6 @@ func (a *Actor) MayHaveArchivedProcesses() bool {
 	return a.items.MayHaveArchivedProcesses()
 }
 
-func (a *Actor) LetterBeforeSent() uint64 {
-	a.assertLocked()
-	return a.items.LetterBeforeSent()
-}
-
 func (a *Actor) LetterOfSender(sender, key string) uint64 {
 	a.assertLocked()
 	return a.items.LetterOfSender(sender, key)
@@ -235,6 +230,11 @@ func (a *Actor) Retry(now int64, inbox bool) (sequence uint64, row *statev1.Stor
 func (a *Actor) Sending(sequence uint64) *statev1.StoredTask {
 	a.assertLocked()
 	return a.items.Sending(sequence)
+}
+
+func (a *Actor) SentFollowsLetter() bool {
+	a.assertLocked()
+	return a.items.SentFollowsLetter()
 }
 
 func (a *Actor) Sent(yield func(sequence uint64, row *statev1.StoredTask) bool) {

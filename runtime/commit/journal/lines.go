@@ -99,10 +99,10 @@ func (it *items) LetterOfSender(sender, key string) uint64 {
 // LetterTo returns the number of the dead letter that a new message to another actor would wait for, or 0.
 func (it *items) LetterTo(m *statev1.Message) uint64 { return it.lines.first(lineTo(m)) }
 
-// LetterBeforeSent returns the number of a dead letter that a message or a broadcast in the outbox may wait for, or 0.
-func (it *items) LetterBeforeSent() uint64 {
+// SentFollowsLetter reports whether a message or a broadcast in the outbox may wait for a dead letter. Held ones do not count.
+func (it *items) SentFollowsLetter() bool {
 	if len(it.lines) == 0 {
-		return 0
+		return false
 	}
 
 	ofKind := it.lines.firstByKind()
@@ -113,10 +113,10 @@ func (it *items) LetterBeforeSent() uint64 {
 			letter = ofKind[to.GetKind()]
 		}
 		if letter != 0 && letter < m.Sequence && !m.Row.GetIsHeld() {
-			return letter
+			return true
 		}
 	}
-	return 0
+	return false
 }
 
 // firstByKind returns the number of the oldest dead letter that blocks the messages to an actor of each kind.

@@ -140,6 +140,13 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 	for row := range it.firstSent {
 		f(row.GetRetry().GetRetryNanos(), row)
 	}
+	resends := it.hold == nil || it.SentFollowsLetter()
+	for sequence, row := range it.dead {
+		isRetried := it.hold == nil || (resends && !row.GetInbox())
+		if at := it.retryTime(sequence); at != 0 && isRetried {
+			f(at, row)
+		}
+	}
 	if it.hold != nil {
 		if it.hold.GetUnpacking() != nil {
 			f(0, nil)
@@ -151,11 +158,6 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 	}
 	for _, row := range it.byName {
 		f(WakeTime(row), row)
-	}
-	for sequence, row := range it.dead {
-		if at := it.retryTime(sequence); at != 0 {
-			f(at, row)
-		}
 	}
 	for _, row := range it.NextProcesses {
 		f(it.ProcessDue(row), row)

@@ -154,11 +154,19 @@ func TestReplacementFreesTheNumbersOfDeadLetters(t *testing.T) {
 	})
 }
 
-// A held actor retries no dead letter, so the messages behind it would arrive after the restore.
-func TestRestoreRefusesBlockedSender(t *testing.T) {
+// Otherwise the messages behind the dead letter would arrive after the restore, or never.
+func TestRestoreWaitsForBlockedSender(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
+		var isMended atomic.Bool
+		var handled atomic.Int32
 		w, _ := startWorkers(t, queues.Code{
-			Job: func(context.Context, queues.Run) error { return errors.New("the test wants this") },
+			Job: func(context.Context, queues.Run) error {
+				if !isMended.Load() {
+					return errors.New("the test wants this")
+				}
+				handled.Add(1)
+				return nil
+			},
 			Handler: func(ctx context.Context, sender *queues.Worker) error {
 				return queuesv1cajun.NewWorkerPid(sender.Self, "b").Plain(ctx, new(queuesv1.Job))
 			},
@@ -167,8 +175,14 @@ func TestRestoreRefusesBlockedSender(t *testing.T) {
 			harness.Must(w.worker("a").Run(neutral.Context(t), new(queuesv1.Job)))
 		}
 		harness.Pass(2 * time.Minute)
-		_, err := w.try("a", stepOf(replace))
-		harness.WantError(t, err, "wait for its dead letter")
+		w.want(statev1.ImportResult_OUTCOME_BUSY, "a", stepOf(replace))
+
+		isMended.Store(true)
+		harness.Pass(3 * time.Minute)
+		if got := handled.Load(); got != 2 {
+			t.Errorf("%d of 2 messages have arrived during the hold", got)
+		}
+		w.want(done, "a", stepOf(replace))
 	})
 }
 

@@ -69,11 +69,22 @@ func (w *history) mayBePassed(q *request) bool {
 // pass it then. From the second one, a crash counts as a failure.
 func (w *history) isBehindFailure(q *request) bool {
 	return w.crashes > 1 || slices.ContainsFunc(w.requests, func(failed *request) bool {
-		if failed.failures == 0 || !failed.isWork || failed.to != q.to || failed.began > q.ended || failed.sender() != q.sender() {
+		if failed.failures == 0 || !failed.isWork || failed.began > q.ended || failed.sender() != q.sender() {
+			return false
+		}
+		if failed.to != q.to && !w.hasSendAllBetween(failed, q) {
 			return false
 		}
 		// The sender learns of the success a little later.
 		r := failed.effect()
 		return r == nil || !w.isCalm() || w.timeOf(r.stored)+20*w.commit > w.timeOf(q.began)
+	})
+}
+
+// hasSendAllBetween reports whether a SendAll of their sender waits for one request at its receiver, and the other one for that SendAll.
+func (w *history) hasSendAllBetween(first, last *request) bool {
+	return slices.ContainsFunc(w.requests, func(q *request) bool {
+		isSendAll := q.way == waySendAll || q.way == waySendAllLine
+		return isSendAll && q.to == first.to && q.sender() == first.sender() && q.began > first.began && q.began < last.began
 	})
 }
