@@ -24,19 +24,22 @@ func Keep(err error) error {
 	return &keepingError{err}
 }
 
-// Keeps reports whether err wraps a result of Keep. Unlike errors.As, it does not look into the error of a call. A mark there is that of
-// the called handler, and must not commit the changes of a caller that passes the error on.
-func Keeps(err error) bool {
+// Keeps reports whether err wraps a result of Keep, other than that of a called handler.
+func Keeps(err error) bool { return HasOwnMark[*keepingError](err) }
+
+// HasOwnMark reports whether err wraps an error of the type Mark. Unlike errors.As, it does not look into the error of a call. A mark there
+// is that of the called handler, and arrives only if that runs on the same node.
+func HasOwnMark[Mark error](err error) bool {
 	switch e := err.(type) {
-	case *keepingError:
+	case Mark:
 		return true
 	case *connect.Error:
 		isOfCall := e != nil && slices.ContainsFunc(e.Details(), func(d *connect.ErrorDetail) bool { return d.Type == statusType })
-		return !isOfCall && Keeps(e.Unwrap())
+		return !isOfCall && HasOwnMark[Mark](e.Unwrap())
 	case interface{ Unwrap() error }:
-		return Keeps(e.Unwrap())
+		return HasOwnMark[Mark](e.Unwrap())
 	case interface{ Unwrap() []error }:
-		return slices.ContainsFunc(e.Unwrap(), Keeps)
+		return slices.ContainsFunc(e.Unwrap(), HasOwnMark[Mark])
 	}
 	return false
 }

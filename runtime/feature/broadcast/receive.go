@@ -144,6 +144,9 @@ func (r *Request) Accept(a feature.Actor, id uint64, callID string) (none journa
 		}
 	}
 	full := tasks.RoomToAccept(row, 0)
+	if full == nil && failed != nil && attempt.FateOf(row.GetRetry()) == attempt.RetryAsLetter { // the handler has asked for a long delay
+		return tasks.NewDeadLetter(tasks.NextNumber(), row), nil
+	}
 	if full == nil {
 		return journal.PutInbox(tasks.NextNumber(), row), nil
 	}

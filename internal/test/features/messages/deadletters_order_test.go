@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
+	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/task/storedtask"
 	"google.golang.org/protobuf/proto"
 )
@@ -326,6 +327,22 @@ func TestLaterMessagesKeepTheDelayOfADeadLetter(t *testing.T) {
 	})
 }
 
+func TestLongDelayListsAMessageAtOnce(t *testing.T) {
+	onRoutes(t, true, func(w *gauges, send route) {
+		w.failWith(cajun.RetryIn(errServiceDown, time.Hour))
+		send(w, gaugeRecord, -1)
+		send(w, gaugeRecord, 2)
+		w.Advance(time.Second)
+		letters := w.deadLetters()
+		if len(letters) != 1 {
+			w.Fatalf("the dead letters are %+v, want the one that blocks its sender", letters)
+		}
+		w.Must(w.Client().Discard(w.Context(), letters[0]))
+		w.Advance(time.Second)
+		w.wantRecorded(2)
+	})
+}
+
 func TestEndsOfADeadLetter(t *testing.T) {
 	for name, c := range map[string]struct {
 		end  func(*gauges, cajun.DeadLetter)
@@ -369,6 +386,7 @@ func TestErrorsThatEndTheRetries(t *testing.T) {
 		{connect.NewError(connect.CodeInvalidArgument, "the reading is negative"), true},
 		{cajun.Final(cajun.RetryIn(errServiceDown, time.Second)), true},
 		{cajun.RetryIn(refusal, time.Second), false},
+		{rpc.HandlerError(cajun.Final(errServiceDown)).Err(), false}, // of a called actor on the same node
 		{connect.NewError(connect.CodeNotFound, "of another service").WithRemote(), false},
 		{connect.NewError(connect.CodeUnavailable, "the service is down"), false},
 		{connect.NewError(connect.CodeUnimplemented, "the next version has it"), false},
