@@ -2,14 +2,14 @@ package actor
 
 import (
 	"testing"
-	"testing/synctest"
 
+	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/link"
 )
 
 // TestFloodOfStoringStarvesNoHandler never lets the mailbox run out of calls of either sort.
 func TestFloodOfStoringStarvesNoHandler(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
 		a := &activation{shard: new(Shard), actor: true}
 		a.mu.Lock()
 		defer a.mu.Unlock()

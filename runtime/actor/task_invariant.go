@@ -123,20 +123,18 @@ func (d *durable) addTasks(work *dueWork, isResending bool) (hasSuspect bool) {
 		hasSuspect = hasSuspect || row.GetRetry().GetCrashes() > 0
 	}
 
-	senders := make(map[string]bool)
+	for _, row := range j.FirstOfLines {
+		work.add("an accepted message", row.GetRetry().GetRetryNanos(), postponement)
+	}
 	for _, row := range j.Received {
-		if !senders[row.GetSender()] { // the later messages of a sender wait for its first one
-			work.add("an accepted message", row.GetRetry().GetRetryNanos(), postponement)
-		}
-		senders[row.GetSender()] = true
 		hasSuspect = hasSuspect || row.GetRetry().GetCrashes() > 0
 	}
 
 	nextResend := int64(math.MaxInt64)
-	for _, row := range j.DeadLetters {
-		at := row.GetRetry().GetRetryNanos()
+	for number, row := range j.DeadLetters {
+		at := j.RetryTime(number)
 		switch {
-		case at == 0: // it is given up
+		case at == 0: // it is given up, or waits for an older one
 		case row.GetInbox():
 			work.add("the retry of a dead letter", at, postponement)
 			hasSuspect = hasSuspect || row.GetRetry().GetCrashes() > 0

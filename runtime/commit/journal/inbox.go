@@ -15,7 +15,7 @@ import (
 // earlier message or retried dead letter of its sender before it. If there is none, wait is the time of the next attempt in Unix
 // nanoseconds, or 0 for never.
 func (it *items) Accepted(now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {
-	for sequence, row := range it.firstOfLines {
+	for sequence, row := range it.FirstOfLines {
 		retry := row.GetRetry().GetRetryNanos()
 		if retry <= now {
 			return sequence, row, 0
@@ -61,7 +61,7 @@ func IsSentBy(sender, caller string) bool {
 }
 
 func (it *items) firstUnhandled(counts func(sender string) bool) uint64 {
-	for sequence, row := range it.firstOfLines {
+	for sequence, row := range it.FirstOfLines {
 		if counts(row.GetSender()) && !HasFailed(row.GetRetry()) {
 			return sequence
 		}

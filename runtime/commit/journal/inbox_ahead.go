@@ -10,7 +10,7 @@ import (
 
 // AcceptedAhead is Accepted for only the messages that match.
 func (it *items) AcceptedAhead(now int64, matches func(*statev1.Message) bool) (sequence uint64, row *statev1.StoredTask) {
-	for sequence, row := range it.firstOfLines {
+	for sequence, row := range it.FirstOfLines {
 		if row.GetRetry().GetRetryNanos() <= now && matches(row.GetMessage()) {
 			return sequence, row
 		}

@@ -62,6 +62,11 @@ func (a *Actor) Failing(yield func(*statev1.StoredTask) bool) {
 	a.items.Failing(yield)
 }
 
+func (a *Actor) FirstOfLines(yield func(sequence uint64, row *statev1.StoredTask) bool) {
+	a.assertLocked()
+	a.items.FirstOfLines(yield)
+}
+
 func (a *Actor) Front(sequence uint64) *statev1.StoredTask {
 	a.assertLocked()
 	return a.items.Front(sequence)
@@ -225,6 +230,11 @@ func (a *Actor) RetriedHere(yield func(sequence uint64, row *statev1.StoredTask)
 func (a *Actor) Retry(now int64, inbox bool) (sequence uint64, row *statev1.StoredTask, wait int64) {
 	a.assertLocked()
 	return a.items.Retry(now, inbox)
+}
+
+func (a *Actor) RetryTime(sequence uint64) int64 {
+	a.assertLocked()
+	return a.items.RetryTime(sequence)
 }
 
 func (a *Actor) Sending(sequence uint64) *statev1.StoredTask {

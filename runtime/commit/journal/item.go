@@ -318,7 +318,7 @@ func (it *items) retries(inbox bool) *schedule {
 func (it *items) retryOf(inbox bool) func(name string) int64 {
 	return func(name string) int64 {
 		if sequence := numberInName(name); it.dead[sequence].GetInbox() == inbox {
-			return it.retryTime(sequence)
+			return it.RetryTime(sequence)
 		}
 		return 0
 	}

@@ -141,7 +141,7 @@ func (it *items) HasMessageOf(sender, key string) bool {
 	if it.lines.first(l) != 0 {
 		return true
 	}
-	for _, row := range it.firstOfLines {
+	for _, row := range it.FirstOfLines {
 		if lineOfAccepted(row) == l {
 			return true
 		}
@@ -149,8 +149,8 @@ func (it *items) HasMessageOf(sender, key string) bool {
 	return false
 }
 
-// firstOfLines calls yield for each accepted message that follows no other one and no dead letter, ordered by sequence.
-func (it *items) firstOfLines(yield func(sequence uint64, row *statev1.StoredTask) bool) {
+// FirstOfLines calls yield for each accepted message that follows no other one and no dead letter, ordered by sequence.
+func (it *items) FirstOfLines(yield func(sequence uint64, row *statev1.StoredTask) bool) {
 	seen := make(map[string]bool) // senders as they are stored, and as their lines name them
 	for sequence, row := range it.Received {
 		if seen[row.GetSender()] {
@@ -196,8 +196,8 @@ func (it *items) firstSent(yield func(*statev1.StoredTask) bool) {
 	}
 }
 
-// retryTime returns the time of the next retry of a dead letter in memory. It is 0 for never, and while an older one blocks its line.
-func (it *items) retryTime(sequence uint64) int64 {
+// RetryTime returns the time of the next retry of a dead letter in memory. It is 0 for never, and while an older one blocks its line.
+func (it *items) RetryTime(sequence uint64) int64 {
 	row := it.dead[sequence]
 	if BlocksSender(row) && it.lines.blocks(lineOfLetter(row), sequence) {
 		return 0
@@ -217,7 +217,7 @@ func (it *items) planRetries(sequence uint64, old *statev1.StoredTask) {
 }
 
 func (it *items) planRetry(sequence uint64) {
-	if at := it.retryTime(sequence); at != 0 {
+	if at := it.RetryTime(sequence); at != 0 {
 		isInbox := it.dead[sequence].GetInbox()
 		it.retries(isInbox).set(tick{at, numberedName("", sequence)}, it.retryOf(isInbox), len(it.dead))
 	}

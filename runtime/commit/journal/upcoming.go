@@ -143,7 +143,7 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 	resends := it.hold == nil || it.SentFollowsLetter()
 	for sequence, row := range it.dead {
 		isRetried := it.hold == nil || (resends && !row.GetInbox())
-		if at := it.retryTime(sequence); at != 0 && isRetried {
+		if at := it.RetryTime(sequence); at != 0 && isRetried {
 			f(at, row)
 		}
 	}
@@ -153,7 +153,7 @@ func (it *items) eachPlanned(f func(at int64, row *statev1.StoredTask)) {
 		}
 		return
 	}
-	for _, row := range it.firstOfLines {
+	for _, row := range it.FirstOfLines {
 		f(row.GetRetry().GetRetryNanos(), row)
 	}
 	for _, row := range it.byName {
