@@ -90,7 +90,7 @@ func (e *effects) roomToBroadcast(m *statev1.Message) *rpc.Failure {
 	if fail := d.tasks().RoomForMessage(m); fail != nil {
 		return fail
 	}
-	return d.tasks().RoomInOutbox(e.countSent())
+	return d.tasks().RoomToSend(m, e.countSent())
 }
 
 // checkAudience refuses receivers that the turn cannot name.

@@ -71,11 +71,15 @@ func (d *durable) roomToAccept(c *call, m *statev1.Message) *rpc.Failure {
 	d.participant.Lock()
 	own := d.journal.MessageBytes().Kept
 	isBehindOthers := isQueued && d.journal.Queue(c.method.queue.NameInUse(d.journal)).Waiting() > 0
+	share := memory.Plain
+	if !isQueued && d.journal.LetterOfSender(c.sender(), d.activation.self.key) != 0 {
+		share = memory.Blocked
+	}
 	d.participant.Unlock()
 
 	size := outbox.SizeOf(m)
 	n := d.activation.shard.node
-	if isBehindOthers || own+size <= memory.Small || n.room.Messages.Fits(memory.Plain, int64(own), int64(size)) {
+	if isBehindOthers || own+size <= memory.Small || n.room.Messages.Fits(share, int64(own), int64(size)) {
 		return nil
 	}
 	return n.messagesFillMemory()
@@ -94,6 +98,7 @@ func (e *effects) roomInBudget(c *call, m *statev1.Message) *rpc.Failure {
 	d := e.durable
 	d.participant.Lock()
 	earlier := d.journal.MessageBytes().Sent
+	isBlocked := d.journal.LetterBefore(m) != 0
 	d.participant.Unlock()
 
 	own := earlier
@@ -109,6 +114,8 @@ func (e *effects) roomInBudget(c *call, m *statev1.Message) *rpc.Failure {
 
 	share := memory.Plain
 	switch {
+	case isBlocked && !isSmall:
+		share = memory.Blocked
 	case makesRoom && (isSmall || isFirst):
 		return nil
 	case makesRoom:

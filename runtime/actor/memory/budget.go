@@ -23,6 +23,8 @@ const Small = 16 << 10
 type Share int64
 
 const (
+	// Blocked is for messages that wait for a dead letter, which can take a day.
+	Blocked Share = 2
 	// Plain is for new work.
 	Plain Share = 4
 	// Preferred is for work that other work waits for, and for that of actors which hold little.

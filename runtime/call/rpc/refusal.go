@@ -14,6 +14,11 @@ func (f *Failure) EndsRetries() bool {
 	return f.Reason == GivenUp || f.Reason == FinalError || f.isWrittenRefusal()
 }
 
+// IsOnlyRefusal reports whether EndsRetries is true only because of the code of a handler's error. f may be nil.
+func (f *Failure) IsOnlyRefusal() bool {
+	return f != nil && f.Reason != FinalError && f.isWrittenRefusal()
+}
+
 // isWrittenRefusal reports whether a handler has rejected the request itself, and has not asked for a retry. The errors of the engine and of
 // other services have an internal text, and may pass whatever their code is. Unimplemented passes with the next deployment.
 func (f *Failure) isWrittenRefusal() bool {

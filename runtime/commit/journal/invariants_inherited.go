@@ -157,6 +157,16 @@ func (a *Actor) LetterTo(m *statev1.Message) uint64 {
 	return a.items.LetterTo(m)
 }
 
+func (a *Actor) LetterBefore(m *statev1.Message) uint64 {
+	a.assertLocked()
+	return a.items.LetterBefore(m)
+}
+
+func (a *Actor) MessageBytes() MessageBytes {
+	a.assertLocked()
+	return a.items.MessageBytes()
+}
+
 func (a *Actor) NextInQueue(q *Queue, now int64) (sequence uint64, row *statev1.StoredTask, wait int64) {
 	a.assertLocked()
 	return a.items.NextInQueue(q, now)

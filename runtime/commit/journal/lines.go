@@ -14,11 +14,11 @@ import (
 // Package outbox applies the same rule to the messages on their way, because it cannot ask an actor whose handler runs.
 
 // BlocksSender reports whether the later messages of its sender wait for a dead letter, which may be nil. The jobs of a queue follow the
-// rules of that queue instead, and the calls that operators have triggered have no sender.
+// rules of that queue instead. A triggered call and a resent job are their own senders.
 func BlocksSender(row *statev1.StoredTask) bool {
 	isMessage := row.GetStartedNanos() == 0 && row.GetAddedNanos() == 0
-	hasSender := !row.GetInbox() || row.GetSender() != ""
-	return isRetried(row) && isMessage && hasSender
+	isAlone := row.GetInbox() && (row.GetSender() == "" || row.GetSender() == row.GetCallId())
+	return isRetried(row) && isMessage && !isAlone
 }
 
 // line names the messages from one sender to the actor, or those from the actor to one receiver.
@@ -93,11 +93,36 @@ func (ls lines) blocks(l line, sequence uint64) bool {
 
 // LetterOfSender returns the number of the dead letter that a new message of a sender would wait for, or 0. key is that of the actor.
 func (it *items) LetterOfSender(sender, key string) uint64 {
+	if len(it.lines) == 0 {
+		return 0
+	}
 	return it.lines.first(lineFrom(sender, key))
 }
 
 // LetterTo returns the number of the dead letter that a new message to another actor would wait for, or 0.
 func (it *items) LetterTo(m *statev1.Message) uint64 { return it.lines.first(lineTo(m)) }
+
+// LetterBefore is LetterTo, also for the wait of a broadcast for such a dead letter, and of a message for that broadcast. It does not know
+// the receivers of a broadcast, so the dead letter may block neither.
+func (it *items) LetterBefore(m *statev1.Message) uint64 {
+	if len(it.lines) == 0 {
+		return 0
+	}
+	if letter := it.LetterTo(m); letter != 0 {
+		return letter
+	}
+
+	letter := it.lines.firstByKind()[m.GetKind()]
+	if letter == 0 || IsBroadcast(m) {
+		return letter
+	}
+	for sequence, row := range it.outbox {
+		if earlier := row.GetMessage(); IsBroadcast(earlier) && earlier.GetKind() == m.GetKind() && sequence > letter {
+			return letter
+		}
+	}
+	return 0
+}
 
 // SentFollowsLetter reports whether a message or a broadcast in the outbox may wait for a dead letter. Held ones do not count.
 func (it *items) SentFollowsLetter() bool {

@@ -38,7 +38,7 @@ type Turn struct {
 // Add adds a message for the actor itself to a turn. After a failure, the turn has not changed.
 func (m *Method) Add(a feature.Actor, t *Turn, message *statev1.Message, from storedtask.Origin) *rpc.Failure {
 	r := tasks{a.Tasks()}
-	if !r.hasAccepted(t.Changes, message.GetMethod()) {
+	if !r.hasAccepted(t.Changes, message.GetMethod(), from) {
 		message.Method = m.NameInUse(r.Journal)
 		return r.enqueue(t, m.Rules, message, from)
 	}
@@ -60,10 +60,16 @@ func (m *Method) Adopt(a feature.Actor, task storedtask.Attempt) *rpc.Failure {
 	return nil
 }
 
-// hasAccepted reports whether a message of the method is in the inbox. A new one must then take the same way to the queue.
-func (r tasks) hasAccepted(changes journal.Pending, method string) bool {
+// hasAccepted reports whether a message of the method is in the inbox. A new one must then take the same way to the queue. That ends at a
+// dead letter which blocks either sender, because the jobs of other senders must not wait for it.
+func (r tasks) hasAccepted(changes journal.Pending, method string, from storedtask.Origin) bool {
+	isBlocked := func(sender string) bool { return r.Journal.LetterOfSender(sender, r.Key) != 0 }
 	for _, row := range r.Journal.Received {
-		if r.IsSameMethod(row.GetMessage().GetMethod(), method) {
+		if !r.IsSameMethod(row.GetMessage().GetMethod(), method) {
+			continue
+		}
+		sender := cmp.Or(from.Sender, r.OwnSender())
+		if row.GetSender() == sender || (!isBlocked(sender) && !isBlocked(row.GetSender())) {
 			return true
 		}
 	}

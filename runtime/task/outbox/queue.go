@@ -146,7 +146,7 @@ func (q *queue) schedule(pause time.Duration) {
 		pause = 0
 	}
 	if q.isAwaited() && !q.awaitsUpdate {
-		pause = min(pause, awaitedBackoff.Pause(q.failures))
+		pause = min(pause, awaitedBackoff.Pause(max(q.failures, q.full)))
 	}
 	if due := q.waiting[0].retry.GetRetryNanos(); due != 0 && q.id.deadLetter == 0 {
 		pause = max(pause, o.Clock.Until(due))

@@ -155,6 +155,16 @@ func (w *window) put(c numbered) {
 	w.calls[i] = c
 }
 
+// Open returns the number of the calls that an actor may still receive, with the finished ones between them.
+func (s *Sequencer) Open(to rpc.ActorID) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if w, ok := s.windows[to]; ok {
+		return len(w.calls)
+	}
+	return 0
+}
+
 // hasRoom reports whether the actor has room to remember the answer to a call: the call must be among the first
 // guarantee.MaxOutstanding calls in its window.
 func (s *Sequencer) hasRoom(to rpc.ActorID, sequence uint64) bool {

@@ -99,6 +99,9 @@ func (r Rules) AfterFailure(task Attempt, fail *attempt.Failure) []journal.Chang
 	if row == front {
 		return r.afterFailureInFront(task.Inbox, row, fail)
 	}
+	if row == tick && task.Next != 0 && fail.Cause.IsOnlyRefusal() { // otherwise each further tick would make a dead letter
+		fail.IsFinal = false
+	}
 	next, fate := attempt.After(r.Outbox.Clock, row, fail)
 	t := next.GetRetry()
 	if answer := r.Processes.FailStart(m, t, fail); answer != nil {

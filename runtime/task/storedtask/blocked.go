@@ -3,6 +3,7 @@ package storedtask
 import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
+	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
@@ -28,17 +29,23 @@ func (r Rules) RoomToAccept(row *statev1.StoredTask, pending int) *rpc.Failure {
 	return r.behindLetter(r.Journal.LetterOfSender(row.GetSender(), r.Key))
 }
 
-// RoomToSend is RoomInOutbox for a new message of a handler.
+// RoomToSend is RoomInOutbox for a new message or broadcast of a handler. The actors of a shard also share the exceptions of a watermark.
 func (r Rules) RoomToSend(m *statev1.Message, pending int) *rpc.Failure {
 	if fail := r.RoomInOutbox(pending); fail != nil {
 		return fail
 	}
-
-	have := r.Journal.Counts()
-	if leavesRoom(have.Outbox+have.DeadInOutbox+pending, MaxOutbox) && leavesRoom(have.Bytes, MaxPending) {
+	letter := r.Journal.LetterBefore(m)
+	if letter == 0 {
 		return nil
 	}
-	return r.behindLetter(r.Journal.LetterTo(m))
+
+	have := r.Journal.Counts()
+	to, _ := r.Outbox.Shard.Receiver(m)
+	fitsActor := leavesRoom(have.Outbox+have.DeadInOutbox+pending, MaxOutbox) && leavesRoom(have.Bytes, MaxPending)
+	if fitsActor && leavesRoom(r.Outbox.Sequencer.Open(to), guarantee.MaxOpen) {
+		return nil
+	}
+	return r.behindLetter(letter)
 }
 
 func leavesRoom(used, limit int) bool { return used < limit-limit/reservedPart }

@@ -107,8 +107,12 @@ func (r Rules) changeDeadLetter(d *DeadChanges, kind link.TaskKind, number uint6
 		if !journal.BlocksSender(row) { // otherwise it keeps its place
 			number = r.NextNumber()
 		}
+		sender := row.GetSender()
+		if row.GetAddedNanos() != 0 { // a job only passes through the inbox, and must not wait for a failing message there
+			sender = row.GetCallId()
+		}
 		d.Changes = append(d.Changes, journal.PutInbox(number,
-			&statev1.StoredTask{Message: m, Sender: row.GetSender(), CallId: row.GetCallId(), DueNanos: row.GetDueNanos(),
+			&statev1.StoredTask{Message: m, Sender: sender, CallId: row.GetCallId(), DueNanos: row.GetDueNanos(),
 				Ticks: row.GetTicks()}))
 	case journal.KeepsNumber(row): // because the receiver may know it
 		r.sendAgain(d, number, &statev1.StoredTask{Message: m, Retry: &statev1.RetryState{Maybe: row.GetRetry().GetMaybe()}})

@@ -33,8 +33,8 @@ func newDead(g *globals) *cobra.Command {
 a NEXT ATTEMPT. Resend them after fixing the cause, or discard them. The table shows the beginning of
 each request, and -o json its first 2,000 bytes. Both leave out fields with debug_redact.
 
-While a message is retried, the later messages of its sender to that actor wait. Discard it to let
-them go on.
+While a message is retried, the later messages of its sender to that actor wait, and so does all
+behind a SendAll to that actor. Discard it to let them go on.
 
 Either action unblocks a queue that the dead letter is blocking. To unblock the queue but keep the
 dead letter, use "cajun queues skip".`,

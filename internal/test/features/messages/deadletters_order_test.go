@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
+	"github.com/cajun-go/cajun/placement"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/task/storedtask"
 	"google.golang.org/protobuf/proto"
@@ -442,5 +443,89 @@ func TestRefusalOfAnInterceptorIsRetried(t *testing.T) {
 		fromActor("sensor")(w, gaugeRecord, 1)
 		w.Advance(time.Minute)
 		w.wantRecorded(1)
+	})
+}
+
+// sendReadings returns a handler that sends a reading to the gauge "main" many times.
+func sendReadings(reading int64, times int) func(context.Context, *cajun.Self) error {
+	return func(ctx context.Context, self *cajun.Self) error {
+		for range times {
+			if err := gaugeRecord.Send(ctx, cajun.NewPid(self, gaugeKind, "main"), wrapperspb.Int64(reading)); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func TestBlockedSenderLeavesRoomInItsShard(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startGauges(t)
+		w.outage(fromActor("sensor"), gaugeRecord)
+		w.code = sendReadings(1, 60)
+		var err error
+		for sent := 0; err == nil && sent <= guarantee.MaxOpen; sent += 60 {
+			_, err = gaugeRun.Call(w.Context(), cajun.NewPid(w.Client(), gaugeKind, "sensor"), new(number))
+		}
+		harness.WantError(t, err, "wait for the dead letter")
+
+		neighbour := "n"
+		for placement.ShardOf(neighbour, gaugeKind.Shards) != placement.ShardOf("sensor", gaugeKind.Shards) {
+			neighbour += "n"
+		}
+		w.in(neighbour, sendReadings(2, 50))
+		w.in(neighbour, sendReadings(2, 50))
+		w.Advance(time.Minute)
+		w.wantRecorded(slices.Repeat([]int64{2}, 100)...)
+	})
+}
+
+func TestRefusedTicksMakeNoPileOfDeadLetters(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startGauges(t)
+		w.failWith(connect.NewError(connect.CodeFailedPrecondition, "the gauge is not calibrated"))
+		main := gaugePid{cajun.NewPid(w.Client(), gaugeKind, "main")}
+		w.Must(cajun.Schedule(w.Context(), main.Record, wrapperspb.Int64(-1), cajun.Timer{Name: "periodic", Every: time.Second}))
+		w.Must(cajun.Schedule(w.Context(), main.Record, wrapperspb.Int64(-2), cajun.Timer{Name: "once", After: time.Second}))
+		w.Advance(time.Minute)
+		if letters := w.deadLetters(); len(letters) != 1 || w.attemptsOf(-2) != 1 {
+			w.Errorf("there are %d dead letters, want that of the one-shot timer", len(letters))
+		}
+	})
+}
+
+func TestTriggeredCallBlocksNoSender(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startGauges(t)
+		w.failWith(errServiceDown)
+		main := gaugePid{cajun.NewPid(w.Client(), gaugeKind, "main")}
+		w.Must(cajun.Schedule(w.Context(), main.Record, wrapperspb.Int64(-1), cajun.Timer{Name: "later", After: time.Hour}))
+		w.Must(cajun.TimerOf(main, "later").Trigger(w.Context()))
+		w.Advance(3 * time.Minute)
+		listed, err := extend.Engine(w.Client()).Admin().ListDeadLetters(w.Context(), new(adminv1.ListDeadLettersRequest))
+		if err != nil || listed.GetDeadLetters()[0].GetBlocksSender() {
+			w.Errorf("operators see %v, %v", listed, err)
+		}
+	})
+}
+
+func TestResentJobPassesADeadLetter(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startGauges(t)
+		w.failWith(cajun.Final(errServiceDown))
+		throughQueue(w, nil, -5)
+		w.Advance(time.Second)
+		job := w.deadLetters()[0]
+
+		w.failWith(cajun.RetryIn(errServiceDown, time.Hour))
+		fromClient(w, gaugeRecord, -1)
+		w.Advance(time.Second)
+		w.failWith(nil)
+		w.Must(w.Client().Resend(w.Context(), job))
+		throughQueue(w, nil, 2)
+		w.Advance(time.Minute)
+		if w.attemptsOf(-5) != 2 || w.attemptsOf(2) != 1 {
+			w.Error("a job waits for the dead letter of a message")
+		}
 	})
 }
