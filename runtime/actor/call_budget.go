@@ -112,8 +112,9 @@ func (a *activation) charge(c *call) bool {
 		}
 	}
 
+	// Towards the part of its actor, a small call counts only with peer.MinWeight. So most actors need no rare fields.
 	var holder *atomic.Int64
-	if c.bulk > 0 && (isBusy || c.weight() > memory.Small) { // so that most actors need no rare fields
+	if (isBusy && c.weight() >= largeCall) || c.weight() > memory.Small {
 		holder = &a.rareFields().bulk
 	}
 	a.shard.node.charge(c, holder)
