@@ -209,7 +209,7 @@ func ExampleDynamicMethod_Call() {
 	// alice has 100
 }
 
-// hooked is an account that reports its hooks, and is passivated after each deposit.
+// hooked is an account that reports the start and the end of each instance, and is passivated after each deposit.
 type hooked struct {
 	*account
 	reports chan<- string
@@ -217,11 +217,8 @@ type hooked struct {
 
 func (h hooked) OnActivate(context.Context) error {
 	h.reports <- fmt.Sprint("OnActivate: ", h.state.GetCents())
-	return nil
-}
-
-func (h hooked) OnPassivate(context.Context) error {
-	h.reports <- fmt.Sprint("OnPassivate: ", h.state.GetCents())
+	instance := h.self.Context()
+	context.AfterFunc(instance, func() { h.reports <- context.Cause(instance).Error() })
 	return nil
 }
 
@@ -230,7 +227,8 @@ func (h hooked) Deposit(ctx context.Context, r *bankv1.DepositRequest) (*bankv1.
 	return h.account.Deposit(ctx, r)
 }
 
-// This actor reports its balance in OnActivate and OnPassivate. Its handler calls Self.Passivate, so each call activates it again.
+// This actor reports its balance in OnActivate, and its end when Self.Context is done. Its handler calls Self.Passivate, so each call
+// activates it again.
 func ExampleActivator() {
 	ctx := context.Background()
 	reports := make(chan string, 4)
@@ -247,9 +245,9 @@ func ExampleActivator() {
 	}
 	// Output:
 	// OnActivate: 0
-	// OnPassivate: 100
+	// cajun: the instance has ended because the actor was passivated
 	// OnActivate: 100
-	// OnPassivate: 200
+	// cajun: the instance has ended because the actor was passivated
 }
 
 // summing is an account that keeps a sum in a Go field outside its state.

@@ -40,6 +40,8 @@ type office struct {
 	mu   sync.Mutex
 	done []string
 	on   map[string]func(ctx context.Context, self *cajun.Self) error
+	// instances has the contexts of the actors' instances, by key.
+	instances map[string][]context.Context
 }
 
 // actor is a clerk or a guest.
@@ -47,11 +49,6 @@ type actor struct {
 	office *office
 	self   *cajun.Self
 	state  *greeterv1.GreeterState
-}
-
-func (a *actor) OnPassivate(context.Context) error {
-	a.office.note(a.self.Key() + " rests")
-	return nil
 }
 
 func (a *actor) Task(ctx context.Context, r *greeterv1.GreetRequest) error {
@@ -78,24 +75,40 @@ func (o *office) note(what string) {
 	o.done = append(o.done, what)
 }
 
-// expect compares what the actors have done since the last call, without passivations.
+func (o *office) hire(self *cajun.Self, s *greeterv1.GreeterState) (*actor, error) {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	o.instances[self.Key()] = append(o.instances[self.Key()], self.Context())
+	return &actor{o, self, s}, nil
+}
+
+// hasRested reports whether an instance was passivated that the actor has got since the last call.
+func (o *office) hasRested(key string) bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	instances := o.instances[key]
+	delete(o.instances, key)
+	return slices.ContainsFunc(instances, func(ctx context.Context) bool {
+		return strings.Contains(fmt.Sprint(context.Cause(ctx)), "passivated")
+	})
+}
+
+// expect compares what the actors have done since the last call.
 func (o *office) expect(when string, want ...string) {
 	o.t.Helper()
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	got := slices.DeleteFunc(o.done, func(s string) bool { return strings.HasSuffix(s, " rests") })
-	if !slices.Equal(got, want) {
-		o.t.Errorf("%s, the actors have done %q, want %q", when, got, want)
+	if !slices.Equal(o.done, want) {
+		o.t.Errorf("%s, the actors have done %q, want %q", when, o.done, want)
 	}
 	o.done = nil
 }
 
 func open(t testing.TB, nodes int) *office {
 	t.Helper()
-	o := &office{t: t, on: make(map[string]func(context.Context, *cajun.Self) error)}
-	hire := func(self *cajun.Self, s *greeterv1.GreeterState) (*actor, error) { return &actor{o, self, s}, nil }
-	o.Cluster = cajuntest.Start(t, nodes, cajun.HostWithState(clerk, hire, cajun.HandleOneWay(task, (*actor).Task),
-		cajun.Handle(count, (*actor).Count)), cajun.HostWithState(guest, hire, cajun.Handle(visit, (*actor).Count)))
+	o := &office{t: t, on: make(map[string]func(context.Context, *cajun.Self) error), instances: make(map[string][]context.Context)}
+	o.Cluster = cajuntest.Start(t, nodes, cajun.HostWithState(clerk, o.hire, cajun.HandleOneWay(task, (*actor).Task),
+		cajun.Handle(count, (*actor).Count)), cajun.HostWithState(guest, o.hire, cajun.Handle(visit, (*actor).Count)))
 	return o
 }
 
@@ -229,9 +242,7 @@ func TestAdvanceAges(t *testing.T) {
 		if got := fmt.Sprint(first, second, third, last); got != "[1 1] [1 2] [1 1] [2 1]" {
 			t.Errorf("the replies with an idempotency key, and of an actor with a ttl, are %s", got)
 		}
-		o.mu.Lock()
-		defer o.mu.Unlock()
-		if !slices.Contains(o.done, "a rests") {
+		if !o.hasRested("a") {
 			t.Error("an idle actor has not left memory")
 		}
 	})
@@ -329,14 +340,11 @@ func TestAdvanceAfterCall(t *testing.T) {
 		}
 		leave := func(keys ...string) {
 			o.Advance(2 * clerk.IdleTimeout)
-			o.mu.Lock()
-			defer o.mu.Unlock()
 			for _, key := range keys {
-				if !slices.Contains(o.done, key+" rests") {
+				if !o.hasRested(key) {
 					t.Errorf("the idle actor %q has not left memory", key)
 				}
 			}
-			o.done = nil
 		}
 		for n := range 200 {
 			pid := cajun.NewPid(o.Client(), clerk, fmt.Sprint(n))

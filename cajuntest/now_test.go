@@ -21,6 +21,9 @@ var (
 	ring    = cajun.NewOneWay[*number](watches, "Ring", cajun.MethodOptions{})
 	wind    = cajun.NewOneWay[*number](watches, "Wind", cajun.MethodOptions{})
 	ticks   = cajun.NewStream[*number, *number](watches, "Ticks", cajun.MethodOptions{})
+
+	sundials = &cajun.Kind{Name: "test.Sundial", Shards: 4, IdleTimeout: time.Minute}
+	glance   = cajun.NewMethod[*number, *number](sundials, "Glance", cajun.MethodOptions{})
 )
 
 // timepiece notes what cajun.Now returns in each place.
@@ -34,8 +37,7 @@ func (w *timepiece) see(ctx context.Context, place string) error {
 	return nil
 }
 
-func (w *timepiece) OnActivate(ctx context.Context) error  { return w.see(ctx, "OnActivate") }
-func (w *timepiece) OnPassivate(ctx context.Context) error { return w.see(ctx, "OnPassivate") }
+func (w *timepiece) OnActivate(ctx context.Context) error { return w.see(ctx, "OnActivate") }
 
 func (w *timepiece) Look(ctx context.Context, n *number) (*number, error) {
 	send := func(ctx context.Context, n *number) error {
@@ -53,6 +55,13 @@ func (w *timepiece) Ticks(ctx context.Context, n *number) (iter.Seq2[*number, er
 	return func(yield func(*number, error) bool) { yield(n, w.see(ctx, "events")) }, w.see(ctx, "stream")
 }
 
+// sundial has no state, so it can have OnPassivate.
+type sundial struct{ notes *timepiece }
+
+func (s sundial) OnPassivate(ctx context.Context) error { return s.notes.see(ctx, "OnPassivate") }
+
+func (sundial) Glance(_ context.Context, n *number) (*number, error) { return n, nil }
+
 func startWatches(t *testing.T, seen *sync.Map) *cajuntest.Cluster {
 	outside := &timepiece{seen: seen}
 	process := func(p *cajun.Process[*timepiece], _ *number) error {
@@ -65,7 +74,8 @@ func startWatches(t *testing.T, seen *sync.Map) *cajuntest.Cluster {
 		return &timepiece{seen, self}, nil
 	}
 	return cajuntest.Start(t, 2, cajun.HostWithState(watches, build, cajun.Handle(look, (*timepiece).Look),
-		cajun.HandleOneWay(ring, (*timepiece).Ring), cajun.HandleStream(ticks, (*timepiece).Ticks), cajun.HandleProcess(wind, process)))
+		cajun.HandleOneWay(ring, (*timepiece).Ring), cajun.HandleStream(ticks, (*timepiece).Ticks), cajun.HandleProcess(wind, process)),
+		cajun.Host(sundials, func(*cajun.Self) (sundial, error) { return sundial{outside}, nil }, cajun.Handle(glance, sundial.Glance)))
 }
 
 // TestNow checks that all contexts of Cajun have the time that Advance has moved. The time is beyond MaxDelay, so that the
@@ -94,6 +104,8 @@ func TestNow(t *testing.T) {
 		c.Advance(cajun.MaxDelay + day)
 		now := time.Now().Add(cajun.MaxDelay + day)
 		_, err := look.Call(ctx, pid, new(number))
+		check(err)
+		_, err = glance.Call(ctx, cajun.NewPid(c.Client(), sundials, "one"), new(number))
 		check(err)
 		check(ring.Send(ctx, pid, new(number)))
 		check(wind.Send(ctx, pid, new(number)))

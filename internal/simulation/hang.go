@@ -102,6 +102,6 @@ func (r *Run) noteLeak() {
 		return
 	}
 	r.isOver = false
-	r.failLocked(&failure{id: "leak", text: "goroutines outlive the run: end those of an actor in OnPassivate, and those of the scenario with " +
-		"the context of the Sim\n" + r.goroutines(faults.Stacks(), false)})
+	r.failLocked(&failure{id: "leak", text: "goroutines outlive the run: end those of an actor with Self.Context(), and those of the scenario " +
+		"with the context of the Sim\n" + r.goroutines(faults.Stacks(), false)})
 }

@@ -4,9 +4,12 @@ package bulk_test
 
 import (
 	"context"
+	"log/slog"
 	"sync"
 	"testing"
 	"time"
+
+	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
@@ -14,13 +17,12 @@ import (
 	tenantsv1 "github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/tenants/v1/tenantsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
-	"github.com/cajun-go/cajun/internal/test/support/programs/homeadmin"
 )
 
 // The actors of a home have the same shard.
 const asking, asked = "acme/asking", "acme/asked"
 
-// hooked is an invoice. That with the key asking calls another one in one of its hooks.
+// hooked is an invoice. That with the key asking calls another one in OnActivate.
 type hooked struct {
 	self    *cajun.Self
 	state   *tenantsv1.InvoiceState
@@ -28,8 +30,7 @@ type hooked struct {
 	results chan<- error
 }
 
-func (h *hooked) OnActivate(ctx context.Context) error  { return h.ask(ctx, "OnActivate") }
-func (h *hooked) OnPassivate(ctx context.Context) error { return h.ask(ctx, "OnPassivate") }
+func (h *hooked) OnActivate(ctx context.Context) error { return h.ask(ctx, "OnActivate") }
 
 func (h *hooked) ask(ctx context.Context, hook string) error {
 	if hook != h.hook || h.self.Key() != asking {
@@ -48,7 +49,16 @@ func (h *hooked) Tell(context.Context, *tenantsv1.Request) error { return nil }
 
 func (h *hooked) Collect(*cajun.Process[*hooked], *tenantsv1.Request) error { return nil }
 
-// TestRestoreGoesOnDuringHandoff has a handoff that waits for a hook, which waits for a closed actor of the same shard.
+// hookedVisitor has no state, so it can make that call in OnPassivate.
+type hookedVisitor struct{ asker *hooked }
+
+func (v hookedVisitor) OnPassivate(ctx context.Context) error { return v.asker.ask(ctx, "OnPassivate") }
+
+func (hookedVisitor) Visit(context.Context, *emptypb.Empty) (*tenantsv1.InvoiceState, error) {
+	return new(tenantsv1.InvoiceState), nil
+}
+
+// TestRestoreGoesOnDuringHandoff has a handoff that waits for a hook, which waits for a closed actor of the same home.
 func TestRestoreGoesOnDuringHandoff(t *testing.T) {
 	for _, hook := range []string{"OnActivate", "OnPassivate"} {
 		for _, hasKeys := range []bool{false, true} { // idempotency keys are unpacked in further commits
@@ -56,6 +66,8 @@ func TestRestoreGoesOnDuringHandoff(t *testing.T) {
 				w, results := startHooked(t, hook)
 				steps := w.dumpAsked(hasKeys)
 				w.want(done, asked, stepOf(closeIt))
+
+				harness.Must(tenantsv1cajun.NewVisitorPid(w.Client(), asking).Visit(w.Context(), new(emptypb.Empty)))
 
 				var waiting sync.WaitGroup
 				defer waiting.Wait()
@@ -89,8 +101,12 @@ func startHooked(t *testing.T, hook string) (heldActors, <-chan error) {
 	spawn := func(self *cajun.Self, s *tenantsv1.InvoiceState) (*hooked, error) {
 		return &hooked{self, s, hook, results}, nil
 	}
+	spawnVisitor := func(self *cajun.Self) (hookedVisitor, error) {
+		return hookedVisitor{&hooked{self, nil, hook, results}}, nil
+	}
 	w := newHeldActors(t)
-	w.startWithClient(2, homeadmin.Visitors(), tenantsv1cajun.HostInvoice(spawn, new(hooked)), cajun.WithState(w.store))
+	w.startWithClient(2, tenantsv1cajun.HostVisitor(spawnVisitor), tenantsv1cajun.HostInvoice(spawn, new(hooked)), cajun.WithState(w.store),
+		cajun.WithLogger(slog.New(slog.DiscardHandler)))
 	return w, results
 }
 

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -20,6 +21,7 @@ import (
 // long turn.
 func TestPassivation(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
+		w.followCounters()
 		ctx := t.Context()
 		pid := w.counterOn(0, owner, "a")
 		hook := func() string { return w.hooksOf(key(pid)) }
@@ -64,22 +66,25 @@ func TestCallsAtIdleTimeout(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
 		w := startProbes(t, 1)
 		var mu sync.Mutex
-		last := map[string]time.Time{} // when an actor's last turn was
+		last := map[*cajun.Self]time.Time{} // when an instance's last turn was
 		w.on("turn", func(_ context.Context, self *cajun.Self) error {
 			mu.Lock()
 			defer mu.Unlock()
-			last[self.Key()] = time.Now()
+			last[self] = time.Now()
 			return nil
 		})
 		left := 0
 		early := 0
-		w.leaving = func(key string) {
-			mu.Lock()
-			defer mu.Unlock()
-			left++
-			if time.Since(last[key]) < time.Second {
-				early++
-			}
+		w.hook = func(_ context.Context, self *cajun.Self) error {
+			context.AfterFunc(self.Context(), func() {
+				mu.Lock()
+				defer mu.Unlock()
+				left++
+				if time.Since(last[self]) < time.Second {
+					early++
+				}
+			})
+			return nil
 		}
 		var all sync.WaitGroup
 		for k := range 50 {
@@ -193,10 +198,46 @@ func TestPassivationUnderLoad(t *testing.T) {
 	wantSum(t, probev1cajun.NewCounterPid(w.Node(0), "a"), callers*each, callers*each)
 }
 
-// TestOnPassivateWhenDraining checks that OnPassivate runs before the next owner activates the actor.
+// TestOnPassivateWhenDraining checks that OnPassivate ends before the next owner runs the actor.
 func TestOnPassivateWhenDraining(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
 		w := startProbes(t, 2)
+		pid := w.echoOn(0, 1, "a")
+		_, err := pid.Echo(t.Context(), &probev1.EchoRequest{})
+		w.Must(err)
+
+		var hasLeft atomic.Bool
+		begun := make(chan struct{})
+		leave := sync.OnceFunc(func() {
+			close(begun)
+			<-time.After(time.Second)
+			hasLeft.Store(true)
+		})
+		w.leaving = func(leaving string) {
+			if leaving == key(pid) {
+				leave()
+			}
+		}
+		w.on("next", func(context.Context, *cajun.Self) error {
+			if !hasLeft.Load() {
+				t.Error("the next owner runs the actor during OnPassivate")
+			}
+			return nil
+		})
+
+		drained := async(func() (struct{}, error) { return struct{}{}, w.Node(1).Drain(testContext(t)) })
+		receive(t, "OnPassivate", begun)
+		_, err = pid.Echo(t.Context(), &probev1.EchoRequest{Text: "next"})
+		w.Must(err)
+		w.Must((<-drained).err)
+	})
+}
+
+// TestInstanceEndsWhenDraining checks that the context of an instance ends before the next owner activates the actor.
+func TestInstanceEndsWhenDraining(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 2)
+		w.followCounters()
 		pid := w.counterOn(0, 1, "a")
 		g := w.hold("hold")
 		running := async(func() (*probev1.AddReply, error) {

@@ -102,6 +102,7 @@ func count(texts []string, prefix string) (n int) {
 // TestDelete deletes an actor with a state and a timer. The next call gets a new actor.
 func TestDelete(t *testing.T) {
 	withDeletions(t, func(t *testing.T, w deletions, owner int) {
+		w.followCounters()
 		ctx := t.Context()
 		a := w.counterOn(0, owner, "a")
 		b := w.counterOn(0, 2, "b")

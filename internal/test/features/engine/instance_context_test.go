@@ -260,7 +260,7 @@ func TestTickerAfterPanics(t *testing.T) {
 	})
 }
 
-// TestContextOfLivingInstance checks that calls with the context are not rolled back, and that OnPassivate finds it ended.
+// TestContextOfLivingInstance checks that calls with the context are not rolled back, and that it ends with the rollback.
 func TestContextOfLivingInstance(t *testing.T) {
 	harness.FakeTime(t, func(t *testing.T) {
 		w := startProbes(t, 1)
@@ -272,13 +272,6 @@ func TestContextOfLivingInstance(t *testing.T) {
 			return errors.Join(err, errors.New("refused"))
 		})
 
-		atHook := make(chan error, 1)
-		w.leaving = func(key string) {
-			if key == "a" {
-				atHook <- kept.Err()
-			}
-		}
-
 		_, _ = pid.AddOnce(t.Context(), &probev1.AddRequest{Script: "call and fail"})
 		other, err := probev1cajun.NewCounterPid(w.Node(0), "b").Get(t.Context(), &probev1.GetRequest{})
 		if err != nil || other.GetSum() != 7 {
@@ -288,6 +281,24 @@ func TestContextOfLivingInstance(t *testing.T) {
 		if _, err = pid.Get(t.Context(), &probev1.GetRequest{}); err != nil {
 			t.Errorf("after the rollback, a call gets %v; the hooks are %s", err, w.hooksOf("a"))
 		}
+		wantCause(t, kept, "rollback")
+	})
+}
+
+func TestContextEndsBeforeOnPassivate(t *testing.T) {
+	harness.FakeTime(t, func(t *testing.T) {
+		w := startProbes(t, 1)
+		var kept context.Context
+		w.on("leave", func(_ context.Context, self *cajun.Self) error {
+			kept = self.Context()
+			self.Passivate()
+			return nil
+		})
+		atHook := make(chan error, 1)
+		w.leaving = func(string) { atHook <- kept.Err() }
+
+		_, err := probev1cajun.NewEchoPid(w.Node(0), "a").Echo(t.Context(), &probev1.EchoRequest{Text: "leave"})
+		w.Must(err)
 		if receive(t, "OnPassivate", atHook) == nil {
 			t.Error("the context has not ended before OnPassivate")
 		}

@@ -294,10 +294,11 @@ func ownersOf(t *testing.T) map[int]string {
 	return owners
 }
 
-// hooksOf returns the hooks of an actor: + for each activation, - for each passivation.
+// hooksOf returns the hooks of an actor: + for each activation, - for each passivation. For counters, that needs followCounters.
 func (s *stage) hooksOf(key string) string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.noteEnds()
 	signs := ""
 	for _, h := range s.hooks {
 		if h == "+"+key || h == "-"+key {
@@ -310,6 +311,7 @@ func (s *stage) hooksOf(key string) string {
 func (s *stage) forgetHooks() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.noteEnds()
 	s.hooks = nil
 }
 

@@ -69,6 +69,7 @@ func TestFailedTurnsRestoreState(t *testing.T) {
 // TestStateSurvivesPassivation checks that an actor has its state again after it has left memory.
 func TestStateSurvivesPassivation(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
+		w.followCounters()
 		pid := w.counterOn(0, owner, "a")
 		for i := range int64(5) {
 			if _, err := pid.Add(testContext(t), &probev1.AddRequest{Amount: 1}); err != nil {

@@ -373,6 +373,7 @@ func TestStreamOfClosedNode(t *testing.T) {
 // passivation.
 func TestStreamKeepsItsActorInMemory(t *testing.T) {
 	fakeTime(t, 2, func(t *testing.T, w *probes, owner int) {
+		w.followCounters()
 		ctx := testContext(t)
 		p := w.counterOn(0, owner, "idle") // the idle timeout is two seconds
 		w.forgetHooks()

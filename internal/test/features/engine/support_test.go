@@ -33,10 +33,12 @@ type stage struct {
 	seen []cajun.Call
 	// hook runs when a counter is activated.
 	hook func(context.Context, *cajun.Self) error
-	// leaving runs when a counter leaves memory.
+	// leaving runs in OnPassivate of an echo.
 	leaving func(key string)
 	// hooks lists the activations and passivations in order.
 	hooks []string
+	// instances has the contexts of the counters whose ends are not in hooks yet, by key. It is nil before followCounters.
+	instances map[string][]context.Context
 }
 
 func newStage() *stage {
@@ -88,9 +90,46 @@ func (s *stage) note(hook string) {
 	s.hooks = append(s.hooks, hook)
 }
 
+// followCounters makes hooks list the ends of the counters that are activated from now on. Counters have a state, and so no OnPassivate.
+func (s *stage) followCounters() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.instances = map[string][]context.Context{}
+}
+
+// noteActivation lists the activation of a counter, behind the ends of its earlier instances.
+func (s *stage) noteActivation(self *cajun.Self) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.noteEnds()
+	s.hooks = append(s.hooks, "+"+self.Key())
+	if s.instances != nil {
+		s.instances[self.Key()] = append(s.instances[self.Key()], self.Context())
+	}
+}
+
+// noteEnds lists the counters that were passivated, deleted or moved since its last call. With context.AfterFunc, the next activation
+// could come first. The caller holds s.mu.
+func (s *stage) noteEnds() {
+	for key, instances := range s.instances {
+		var living []context.Context
+		for _, ctx := range instances {
+			cause := context.Cause(ctx)
+			mentions := func(word string) bool { return strings.Contains(cause.Error(), word) }
+			if cause == nil {
+				living = append(living, ctx)
+			} else if mentions("passivated") || mentions("deleted") || mentions("moving") {
+				s.hooks = append(s.hooks, "-"+key)
+			}
+		}
+		s.instances[key] = living
+	}
+}
+
 func (s *stage) noted() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.noteEnds()
 	return strings.Join(s.hooks, " ")
 }
 
@@ -115,17 +154,9 @@ type counter struct {
 }
 
 func (c *counter) OnActivate(ctx context.Context) error {
-	c.stage.note("+" + c.self.Key())
+	c.stage.noteActivation(c.self)
 	if c.stage.hook != nil {
 		return c.stage.hook(ctx, c.self)
-	}
-	return nil
-}
-
-func (c *counter) OnPassivate(context.Context) error {
-	c.stage.note("-" + c.self.Key())
-	if c.stage.leaving != nil {
-		c.stage.leaving(c.self.Key())
 	}
 	return nil
 }
@@ -207,7 +238,13 @@ type echo struct {
 	last  *probev1.EchoRequest
 }
 
-func (e *echo) OnPassivate(context.Context) error { e.stage.note("-" + e.self.Key()); return nil }
+func (e *echo) OnPassivate(context.Context) error {
+	e.stage.note("-" + e.self.Key())
+	if e.stage.leaving != nil {
+		e.stage.leaving(e.self.Key())
+	}
+	return nil
+}
 
 func (e *echo) Echo(ctx context.Context, r *probev1.EchoRequest) (*probev1.EchoReply, error) {
 	e.last = r

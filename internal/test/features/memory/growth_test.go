@@ -18,17 +18,13 @@ import (
 type swelling struct {
 	w     *cells
 	state *wrapperspb.BytesValue
+	block *block
 }
 
 // resize gives the state the size of the request.
 func (s swelling) resize(_ context.Context, size *number) error {
-	s.w.allocate(2 * (size.GetValue() - int64(len(s.state.GetValue()))))
+	s.w.grow(s.block, 2*(size.GetValue()-int64(len(s.state.GetValue()))))
 	s.state.Value = make([]byte, size.GetValue())
-	return nil
-}
-
-func (s swelling) OnPassivate(context.Context) error {
-	s.w.allocate(-2 * int64(len(s.state.GetValue())))
 	return nil
 }
 
@@ -50,9 +46,8 @@ func withSwellings(t *testing.T, test func(*swellings), opts ...cajun.Option) {
 	w.call = cajun.NewMethod[*number, *number](w.kind, "Call", cajun.MethodOptions{})
 	w.note = cajun.NewOneWay[*number](w.kind, "Note", cajun.MethodOptions{})
 	w.relay = cajun.NewMethod[*number, *number](w.router, "Relay", cajun.MethodOptions{})
-	spawn := func(_ *cajun.Self, s *wrapperspb.BytesValue) (swelling, error) {
-		w.allocate(2 * int64(len(s.GetValue())))
-		return swelling{w.cells, s}, nil
+	spawn := func(self *cajun.Self, s *wrapperspb.BytesValue) (swelling, error) {
+		return swelling{w.cells, s, w.hold(self, 2*int64(len(s.GetValue())))}, nil
 	}
 	call := func(s swelling, ctx context.Context, size *number) (*number, error) {
 		before := wrapperspb.Int64(int64(len(s.state.GetValue())))

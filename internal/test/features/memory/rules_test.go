@@ -54,15 +54,23 @@ func TestLeastRecentlyUsedLeave(t *testing.T) {
 	})
 }
 
-// TestCallersWaitForRoom checks that many callers of slow handlers wait for each other, also while actors leave slowly.
+// TestCallersWaitForRoom checks that many callers of slow handlers wait for each other, even if actors leave slowly. Only those
+// without a state can, in OnPassivate.
 func TestCallersWaitForRoom(t *testing.T) {
-	for _, script := range []string{"wait 1s", "call nested wait 1ms"} {
-		t.Run(script, func(t *testing.T) {
+	for _, c := range []struct {
+		script   string
+		hasState bool
+	}{{"wait 1s", true}, {"wait 1s", false}, {"call nested wait 1ms", true}, {"call nested wait 1ms", false}} {
+		t.Run(fmt.Sprintf("%+v", c), func(t *testing.T) {
 			withCells(t, func(t *testing.T, w *cells) {
+				k := w.unstored
+				if c.hasState {
+					k = w.other
+				}
 				w.leaving = 300 * time.Millisecond
 				var callers sync.WaitGroup
 				for i := range 400 {
-					callers.Go(func() { w.add(w.other, i, strings.Replace(script, "nested", fmt.Sprint("nested", i), 1), 1) })
+					callers.Go(func() { w.add(k, i, strings.Replace(c.script, "nested", fmt.Sprint("nested", i), 1), 1) })
 				}
 				<-time.After(100 * time.Millisecond)
 				if got := engine.PartsOf(extend.Engine(w.node)).Actors().MemoryPressure(); got != memory.Delaying {

@@ -39,12 +39,22 @@ type heap struct {
 	// live is the size of the data that the program can reach, and peak its maximum. forced counts the calls of Collect.
 	live, peak int64
 	forced     int
+	// held has the blocks that become garbage when their contexts end. left lists the keys of the blocks that have become garbage.
+	held []*block
+	left []string
 }
 
-func (h *heap) Read() memory.Reading {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	return h.reading
+// block is the part of the heap that an instance of an actor takes. The heap's lock guards its size.
+type block struct {
+	key  string
+	size int64
+	// instance is the context with which a held block ends.
+	instance context.Context
+}
+
+func (h *heap) Read() (r memory.Reading) {
+	h.change(func() { r = h.reading })
+	return r
 }
 
 func (h *heap) Collect(bool) {
@@ -57,21 +67,55 @@ func (h *heap) collect() {
 	h.reading.Heap = h.live
 }
 
+// change runs f with the lock. It first frees the blocks of the instances that have ended: with context.AfterFunc, the node could
+// measure its memory before.
 func (h *heap) change(f func()) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
+	h.held = slices.DeleteFunc(h.held, func(b *block) bool {
+		hasEnded := b.instance.Err() != nil
+		if hasEnded {
+			h.free(b)
+		}
+		return hasEnded
+	})
 	f()
 }
 
 // allocate adds live data. A negative size makes garbage of them.
 func (h *heap) allocate(size int64) {
+	h.change(func() { h.addLive(size) })
+}
+
+// hold allocates a block for as long as an instance lasts.
+func (h *heap) hold(self *cajun.Self, size int64) *block {
+	b := &block{key: self.Key(), instance: self.Context()}
+	h.grow(b, size)
+	h.change(func() { h.held = append(h.held, b) })
+	return b
+}
+
+// grow adds to the size of a block.
+func (h *heap) grow(b *block, size int64) {
 	h.change(func() {
-		h.live, h.reading.Allocated = h.live+size, h.reading.Allocated+max(0, size)
-		h.peak, h.reading.Heap = max(h.peak, h.live), h.reading.Heap+max(0, size)
-		if r := h.reading; r.Heap > 2*r.Live || (r.GoLimit > 0 && r.Heap > r.GoLimit) {
-			h.collect()
-		}
+		b.size += size
+		h.addLive(size)
 	})
+}
+
+// free makes garbage of a block. The caller holds the lock.
+func (h *heap) free(b *block) {
+	h.addLive(-b.size)
+	h.left = append(h.left, b.key)
+}
+
+// addLive is allocate for a caller that holds the lock.
+func (h *heap) addLive(size int64) {
+	h.live, h.reading.Allocated = h.live+size, h.reading.Allocated+max(0, size)
+	h.peak, h.reading.Heap = max(h.peak, h.live), h.reading.Heap+max(0, size)
+	if r := h.reading; r.Heap > 2*r.Live || (r.GoLimit > 0 && r.Heap > r.GoLimit) {
+		h.collect()
+	}
 }
 
 // kind is a kind of cells with its methods.
@@ -97,11 +141,10 @@ type cells struct {
 	*heap
 	node                    *cajun.Node
 	stored, other, unstored *kind
-	// size is the size of new cells, and leaving how long their OnPassivate takes.
+	// size is the size of new cells, and leaving how long OnPassivate of those without a state takes.
 	size    int64
 	leaving time.Duration
-	// left lists the keys of the cells that have left memory, and spawnError keeps new ones from being created. The heap's lock guards both.
-	left       []string
+	// spawnError keeps new cells from being created. The heap's lock guards it.
 	spawnError error
 }
 
@@ -123,35 +166,53 @@ func (w *cells) hosts() cajun.Option {
 		if err != nil {
 			return nil, err
 		}
-		w.allocate(w.size)
-		return &cell{w, self, sum, w.size}, nil
+		return &cell{w, self, sum, w.hold(self, w.size)}, nil
 	}
-	handlers := func(k *kind) []cajun.Handler[*cell] {
-		return []cajun.Handler[*cell]{cajun.Handle(k.add, (*cell).add), cajun.HandleOneWay(k.note, (*cell).note),
-			cajun.Handle(k.join, (*cell).add), cajun.HandleStream(k.watch, (*cell).watch)}
+	spawnUnstored := func(self *cajun.Self) (_ unstoredCell, err error) {
+		w.change(func() { err = w.spawnError })
+		if err != nil {
+			return unstoredCell{}, err
+		}
+		b := &block{key: self.Key()}
+		w.grow(b, w.size)
+		return unstoredCell{&cell{w, self, new(number), b}}, nil
 	}
 	return cajun.Options(extend.WithConfig(func(c *engine.Config) error {
 		c.Gauge = w.heap
 		c.HandlerReplay = nil
 		return nil
 	}),
-		cajun.HostWithState(w.stored.Kind, spawn, append(handlers(w.stored), cajun.HandleProcess(w.stored.process, addLater))...),
-		cajun.HostWithState(w.other.Kind, spawn, append(handlers(w.other), cajun.HandleProcess(w.other.process, addLater))...),
-		cajun.Host(w.unstored.Kind, func(self *cajun.Self) (*cell, error) { return spawn(self, new(number)) }, handlers(w.unstored)...))
+		cajun.HostWithState(w.stored.Kind, spawn, append(handlersOf[*cell](w.stored), cajun.HandleProcess(w.stored.process, addLater))...),
+		cajun.HostWithState(w.other.Kind, spawn, append(handlersOf[*cell](w.other), cajun.HandleProcess(w.other.process, addLater))...),
+		cajun.Host(w.unstored.Kind, spawnUnstored, handlersOf[unstoredCell](w.unstored)...))
+}
+
+// anyCell is a cell with or without a state.
+type anyCell interface {
+	add(context.Context, *text) (*number, error)
+	note(context.Context, *text) error
+	watch(context.Context, *text) (iter.Seq2[*number, error], error)
+}
+
+func handlersOf[C anyCell](k *kind) []cajun.Handler[C] {
+	return []cajun.Handler[C]{cajun.Handle(k.add, C.add), cajun.HandleOneWay(k.note, C.note), cajun.Handle(k.join, C.add),
+		cajun.HandleStream(k.watch, C.watch)}
 }
 
 // cell is an actor that takes a part of the heap.
 type cell struct {
-	w    *cells
-	self *cajun.Self
-	sum  *number
-	size int64
+	w     *cells
+	self  *cajun.Self
+	sum   *number
+	block *block
 }
 
-func (c *cell) OnPassivate(context.Context) error {
+// unstoredCell is a cell without a state. It keeps its block until the end of OnPassivate.
+type unstoredCell struct{ *cell }
+
+func (c unstoredCell) OnPassivate(context.Context) error {
 	<-time.After(c.w.leaving)
-	c.w.allocate(-c.size)
-	c.w.change(func() { c.w.left = append(c.w.left, c.self.Key()) })
+	c.w.change(func() { c.w.free(c.block) })
 	return nil
 }
 
@@ -162,8 +223,7 @@ func (c *cell) add(ctx context.Context, script *text) (_ *number, err error) {
 	key, next, _ := strings.Cut(rest, " ")
 	switch k := c.w.stored; verb {
 	case "grow":
-		c.size += mib
-		c.w.allocate(mib)
+		c.w.grow(c.block, mib)
 	case "litter":
 		c.w.change(func() { c.w.reading.Allocated += mib })
 	case "wait":

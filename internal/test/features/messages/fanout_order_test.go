@@ -207,10 +207,12 @@ func TestMessagesThatNeedEachOther(t *testing.T) {
 	})
 }
 
-// TestHookBehindMessage lets a hook call an actor behind a message. Under a lock, it must not store the deletion, which is undone.
+// TestHookBehindMessage lets OnActivate call an actor behind a message from before a deletion. Under a lock, it must not store the
+// deletion, which is undone.
 func TestHookBehindMessage(t *testing.T) {
 	remove := func(ctx context.Context, s *stage) error { return s.self.Delete(ctx) }
 	refuse := func(context.Context, *stage) error { return errors.New("refused") }
+	mark := func(_ context.Context, s *stage) error { s.state.Songs = 1; return nil }
 	for name, send := range map[string]stageHandler{
 		"slow":              steps(tell("bob", rest(50)), tell("bob", rest(50))),
 		"calls back":        tell("bob", rest(50), call("room")),
@@ -218,12 +220,13 @@ func TestHookBehindMessage(t *testing.T) {
 	} {
 		for _, isLocked := range []bool{false, true} {
 			withStages(t, fmt.Sprint(name, "/", isLocked), func(t *testing.T, w *stages) {
-				w.onPassivate.Store("room", call("bob", note(1)))
 				w.run("room", steps(note(7), send))
+				w.onActivate.Store("room", call("bob", mark))
 				began := time.Now()
 				if !isLocked {
 					w.run("room", remove)
-				} else if w.try("root", steps(call("room", remove), refuse)) != nil {
+					w.run("room", has(0))
+				} else if w.try("root", steps(call("room", remove), call("room"), refuse)) != nil {
 					w.run("room", has(7))
 				}
 				w.run("bob", has(1))

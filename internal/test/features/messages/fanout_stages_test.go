@@ -23,8 +23,8 @@ type stages struct {
 	mu sync.Mutex
 	// onHear runs before a fan notes a song. It may be nil.
 	onHear func(ctx context.Context, f *fan, song int64) error
-	// onPassivate has the hooks of some stages, by key. Each runs once.
-	onPassivate sync.Map
+	// onActivate has the hooks of some stages, by key.
+	onActivate sync.Map
 }
 
 // stageHandler is a handler of a stage.
@@ -53,8 +53,8 @@ func (s *stage) Tell(ctx context.Context, r *crowdv1.RunRequest) error {
 
 func (s *stage) Work(ctx context.Context, r *crowdv1.RunRequest) error { return s.Tell(ctx, r) }
 
-func (s *stage) OnPassivate(ctx context.Context) error {
-	if f, ok := s.stages.onPassivate.LoadAndDelete(s.self.Key()); ok {
+func (s *stage) OnActivate(ctx context.Context) error {
+	if f, ok := s.stages.onActivate.Load(s.self.Key()); ok {
 		return f.(stageHandler)(ctx, s)
 	}
 	return nil

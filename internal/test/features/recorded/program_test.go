@@ -37,8 +37,10 @@ type program struct {
 	hasDefault bool
 	// sweeps gives the program a store that does not prune, so that its actors delete their idempotency keys.
 	sweeps bool
-	// onActivate and onPassivate have the hooks by the keys of their actors.
-	onActivate, onPassivate map[string]handler
+	// onActivate has the hooks by the keys of their actors.
+	onActivate map[string]handler
+	// onPassivate is the hook of the desks, which then have no processes. It may be nil.
+	onPassivate handler
 	// flow is the code of Flow.
 	flow func(process) error
 	// tell is the method Tell with three attempts. Senders need it, because a message has the options of its sender. hosts sets it.
@@ -77,7 +79,7 @@ func (w *recordedCells) hosts(p program) cajun.Option {
 			flow("Flow", p.flowQueue, p.Flow),
 			flow("Await", &cajun.QueueOptions{AtOnce: 64}, p.Flow),
 			flow("Run", &cajun.QueueOptions{AtOnce: 4, Rate: 1, Per: time.Minute}, turnOf)),
-		seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return &cell{Self: self, w: w, p: &p, value: new(int64)}, nil }, p),
+		w.hostDesks(&p),
 		promisesv1cajun.HostCell(func(self *cajun.Self, s *promisesv1.CellState) (*audited, error) {
 			return &audited{cell: &cell{Self: self, w: w, p: &p, value: &s.Last}}, nil
 		}, noProcesses{}),
@@ -87,6 +89,14 @@ func (w *recordedCells) hosts(p program) cajun.Option {
 			host.Kind.TTL = p.ttl
 			return nil
 		}))
+}
+
+func (w *recordedCells) hostDesks(p *program) cajun.Option {
+	newDesk := func(self *cajun.Self) *cell { return &cell{Self: self, w: w, p: p, value: new(int64)} }
+	if p.onPassivate == nil {
+		return seamsv1cajun.HostDesk(func(self *cajun.Self) (*cell, error) { return newDesk(self), nil }, *p)
+	}
+	return seamsv1cajun.HostDesk(func(self *cajun.Self) (leavingDesk, error) { return leavingDesk{newDesk(self)}, nil }, noDeskProcesses{})
 }
 
 func (p program) Flow(of process, s script) error {
@@ -128,10 +138,22 @@ func (c *cell) Do(ctx context.Context, s script) (*seamsv1.State, error) {
 
 func (c *cell) Once(ctx context.Context, s script) error { return c.handle(ctx, s) }
 
-func (c *cell) OnActivate(ctx context.Context) error  { return all(c.p.onActivate[c.Key()])(ctx, c) }
-func (c *cell) OnPassivate(ctx context.Context) error { return all(c.p.onPassivate[c.Key()])(ctx, c) }
+func (c *cell) OnActivate(ctx context.Context) error { return all(c.p.onActivate[c.Key()])(ctx, c) }
 
 func (c *cell) pid(key string) seamsv1cajun.CellPid { return seamsv1cajun.NewCellPid(c.Self, key) }
+
+// leavingDesk is a cell without a state, so it can have OnPassivate.
+type leavingDesk struct{ *cell }
+
+func (d leavingDesk) OnPassivate(ctx context.Context) error { return d.p.onPassivate(ctx, d.cell) }
+
+type noDeskProcesses struct{}
+
+func (noDeskProcesses) Flow(*cajun.Process[leavingDesk], script) error { return nil }
+
+func (noDeskProcesses) Ask(*cajun.Process[leavingDesk], script) (*seamsv1.State, error) {
+	return new(seamsv1.State), nil
+}
 
 // audited is a cell with a history.
 type audited struct {
@@ -147,8 +169,7 @@ func (a *audited) Try(ctx context.Context, r *promisesv1.Request) error {
 	return a.cell.handle(ctx, &seamsv1.Script{Id: r.GetPlan()})
 }
 
-func (a *audited) OnActivate(ctx context.Context) error  { return a.cell.OnActivate(ctx) }
-func (a *audited) OnPassivate(ctx context.Context) error { return a.cell.OnPassivate(ctx) }
+func (a *audited) OnActivate(ctx context.Context) error { return a.cell.OnActivate(ctx) }
 
 type noProcesses struct {
 	promisesv1cajun.CellProcesses[*audited]

@@ -174,7 +174,7 @@ func TestHooks(t *testing.T) {
 	p := plain()
 	timer := later(cajun.Timer{Name: "t", After: day})
 	p.onActivate = map[string]handler{"changes": add(10), "sets": timer, "both": all(add(10), timer), "joins": timer}
-	p.onPassivate = map[string]handler{"sends": tell("b", add(1)), "sets": all(add(1), later(cajun.Timer{Name: "u", After: day}))}
+	p.onPassivate = tell("b", add(1))
 	record(t, exact, p, func(w *recordedCells) {
 		for _, key := range []string{"changes", "sets", "both"} {
 			w.call(w.ctx, "OnActivate of a new actor, for a read", w.cell(key).Get)
@@ -184,10 +184,9 @@ func TestHooks(t *testing.T) {
 			w.do("a refusal", key, refuse)
 		}
 		w.do("OnActivate in a transaction", "a", add(1), call("joins", add(1)))
-		w.do("OnPassivate sends", "sends", add(1), leave)
-		w.do("OnPassivate after a deletion", "sends", remove)
-		w.do("OnPassivate after a deletion in a transaction", "a", call("sends", add(1)), call("sends", remove))
-		w.do("OnPassivate sets a timer after a deletion", "sets", remove)
+		desk := seamsv1cajun.NewDeskPid(w.Node(0), "d")
+		w.call(w.ctx, "OnPassivate sends", desk.Do, leave)
+		w.call(w.ctx, "OnPassivate after a deletion", desk.Do, remove)
 	})
 }
 
@@ -214,7 +213,7 @@ func TestDeletion(t *testing.T) {
 
 func TestLifetime(t *testing.T) {
 	p := withDefault()
-	p.ttl, p.onPassivate = 160*time.Second, map[string]handler{"hook": later(cajun.Timer{Name: "t", After: day})}
+	p.ttl = 160 * time.Second
 	record(t, time.Second, p, func(w *recordedCells) {
 		w.do("a state", "a", add(1))
 		w.wait("a pause", 40*time.Second)
@@ -222,9 +221,9 @@ func TestLifetime(t *testing.T) {
 		w.call(w.ctx, "the next read does not", w.cell("a").Get)
 		w.wait("a pause", 20*time.Second)
 		w.do("a refusal renews it", "a", refuse)
-		w.do("a timer keeps an actor", "hook", add(1), leave)
+		w.do("a timer keeps an actor", "timer", add(1), later(cajun.Timer{Name: "t", After: day}), leave)
 		w.wait("the ttl ends", 4*time.Minute)
-		w.step("the timer is removed", func() error { return cajun.Unschedule(w.ctx, w.cell("hook"), "t") })
+		w.step("the timer is removed", func() error { return cajun.Unschedule(w.ctx, w.cell("timer"), "t") })
 		w.wait("that ttl ends", 4*time.Minute)
 		w.do("a state and rows", "rows", add(1), put("x", "y"))
 		w.racing().wait("their ttl ends", 4*time.Minute)
@@ -261,16 +260,6 @@ func TestHistory(t *testing.T) {
 		do("the next life", "h", add(1))
 		w.deleteActor("an operator deletes", kind, "h")
 		w.deleteActor("the other actor goes, too", cells, "b")
-	})
-}
-
-func TestHistoryOfPassivation(t *testing.T) {
-	p := plain()
-	p.onPassivate = map[string]handler{"h": add(10)}
-	record(t, time.Minute, p, func(w *recordedCells) {
-		w.step("a handler and OnPassivate change the state", func() error {
-			return errOf(promisesv1cajun.NewCellPid(w.Node(0), "h").Do(w.ctx, &promisesv1.Request{Plan: w.script(add(1), leave).GetId()}))
-		})
 	})
 }
 

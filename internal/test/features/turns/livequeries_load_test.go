@@ -263,10 +263,13 @@ func TestWatchedActorsLeaveUnderPressure(t *testing.T) {
 		var hasLeft atomic.Bool
 		fill := w.with(func(_ context.Context, r *liveRoom, req *liveText) (*liveText, error) {
 			h.live.Add(size)
-			r.state.Text, r.leaves = "1", func() {
+			r.state.Text = "1"
+			instance := r.self.Context()
+			context.AfterFunc(instance, func() {
 				h.live.Add(-size)
-				hasLeft.CompareAndSwap(false, r.self.Key() == "a")
-			}
+				isEvicted := strings.Contains(context.Cause(instance).Error(), "evicted")
+				hasLeft.CompareAndSwap(false, isEvicted && r.self.Key() == "a")
+			})
 			return req, nil
 		})
 		w.run("a", fill)

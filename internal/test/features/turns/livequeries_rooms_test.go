@@ -147,15 +147,6 @@ type liveRoom struct {
 	state *livev1.RoomState
 	rows  livev1cajun.RoomCollections
 	field string
-	// leaves is called when the room leaves memory, unless it is nil.
-	leaves func()
-}
-
-func (r *liveRoom) OnPassivate(context.Context) error {
-	if r.leaves != nil {
-		r.leaves()
-	}
-	return nil
 }
 
 func (r *liveRoom) other(key string) livev1cajun.RoomPid { return livev1cajun.NewRoomPid(r.self, key) }

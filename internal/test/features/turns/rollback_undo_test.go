@@ -301,7 +301,7 @@ func TestFailedOnUndoCreatesTheActorAgain(t *testing.T) {
 	w.expect("a", "after", "map[after:1]")
 }
 
-// hooked makes its alias in OnActivate. Both hooks of the actor "a" send a message to the actor "log".
+// hooked makes its alias in OnActivate. That of the actor "a" sends a message to the actor "log".
 type hooked struct{ tally }
 
 func (a *hooked) OnActivate(ctx context.Context) error {
@@ -312,23 +312,15 @@ func (a *hooked) OnActivate(ctx context.Context) error {
 	return err
 }
 
-func (a *hooked) OnPassivate(ctx context.Context) error {
-	if a.self.Key() != "a" {
-		return nil
-	}
-	_, err := a.do(ctx, wrapperspb.String("tell:log:passivated"))
-	return err
-}
-
-// balanced checks that the state counts as many activations as the log has messages of them, and one passivation less.
+// balanced checks that the state counts as many activations as the log has messages of them.
 func (w *tallies) balanced(activations int, rest string) {
 	w.Helper()
 	w.expect("a", "x", fmt.Sprintf("map[activated:%d %s]", activations, rest))
 	w.Advance(time.Second)
-	w.expect("log", "", fmt.Sprintf("map[activated:%d passivated:%d]", activations, activations-1))
+	w.expect("log", "", fmt.Sprintf("map[activated:%d]", activations))
 }
 
-func TestReplacementIsAPassivationAndAnActivation(t *testing.T) {
+func TestReplacementIsAnActivation(t *testing.T) {
 	for name, c := range map[string]struct {
 		words, reply string
 		activations  int
@@ -367,25 +359,6 @@ func TestUndoneActivationIsDoneAgain(t *testing.T) {
 			w.expect("a", "x", "map[made:2 x:2]")
 		})
 	}
-}
-
-// reporting tells the actor "log" its sum when it leaves.
-type reporting struct{ summing }
-
-func (a *reporting) OnPassivate(ctx context.Context) error {
-	_, err := a.do(ctx, wrapperspb.String(fmt.Sprint("tell:log:", a.sum)))
-	return err
-}
-
-func TestOnPassivateSeesNoUndoneSum(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		w := startTallies(t, 1, func(*reporting) {})
-		w.expect("a", "alias x", "map[x:1]")
-		w.expect("a", "undone fail", "refused")
-		w.expect("a", "sum", "1")
-		w.Advance(time.Second)
-		w.expect("log", "", "map[1:1]")
-	})
 }
 
 func TestStreamOfAReplacedChannelEnds(t *testing.T) {

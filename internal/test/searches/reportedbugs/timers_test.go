@@ -37,7 +37,6 @@ const moveLimit = 10 * time.Second
 type game struct {
 	self   *cajun.Self
 	state  *pb.GameState
-	timer  *time.Timer
 	mended bool
 }
 
@@ -47,23 +46,17 @@ func (g *game) BeginMove(ctx context.Context, _ *empty) (*empty, error) {
 	if g.mended {
 		return &empty{}, cajun.Schedule(ctx, pid.EndMove, &empty{}, cajun.Timer{Name: "move", After: moveLimit})
 	}
-	g.timer = time.AfterFunc(moveLimit, func() {
+	timer := time.AfterFunc(moveLimit, func() {
 		if err := pid.EndMove(g.self.Context(), &empty{}); err != nil {
 			g.self.Logger().Info("the move cannot be ended", "error", err)
 		}
 	})
+	context.AfterFunc(g.self.Context(), func() { timer.Stop() })
 	return &empty{}, nil
 }
 
 func (g *game) EndMove(context.Context, *empty) error {
 	g.state.Moving = false
-	return nil
-}
-
-func (g *game) OnPassivate(context.Context) error {
-	if g.timer != nil {
-		g.timer.Stop()
-	}
 	return nil
 }
 
