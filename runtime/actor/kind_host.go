@@ -2,6 +2,7 @@ package actor
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"iter"
 	"reflect"
@@ -47,6 +48,11 @@ type Host struct {
 	ComparesReads bool
 }
 
+// errPassivatesState is why an actor type is refused.
+var errPassivatesState = errors.New("an actor with a state cannot have OnPassivate, because a rollback or a crash would lose what it saves: " +
+	"change the state in the handlers, with the option store_within if that is frequent, and clean up with " +
+	"context.AfterFunc(self.Context(), …) in the constructor")
+
 // keepsInstances reports whether the kind has the option UNDO_KEEP.
 func (h *Host) keepsInstances() bool {
 	service, ok := h.Kind.Service()
@@ -64,6 +70,9 @@ func (h *Host) Check(hasState bool) error {
 	}
 	if err := checkHook(h.Kind.Name, h.Actor, "OnUndo", reflect.TypeFor[undoer]()); err != nil {
 		return err
+	}
+	if h.State != nil && h.Actor.Implements(reflect.TypeFor[passivator]()) {
+		return fmt.Errorf("cajun: %s: %w", h.Kind.Name, errPassivatesState)
 	}
 	if h.keepsInstances() && !h.Actor.Implements(reflect.TypeFor[undoer]()) {
 		return fmt.Errorf("cajun: %s has the option UNDO_KEEP, and its actor type %v has no method OnUndo, so writes through its fields "+

@@ -235,8 +235,7 @@ func (d *durable) endInstance() *rpc.Failure {
 	a := d.activation
 	a.endContext(endImported)
 	if a.actor != nil {
-		a.undoReadsForHook()
-		a.runPassivator(storeEffects, nil)
+		a.runPassivator(passivationRules)
 		a.shard.kind.metrics.Count(telemetry.Passivation)
 	}
 	if a.durable != d {

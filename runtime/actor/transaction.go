@@ -71,7 +71,7 @@ package actor
 // locked. Nobody repeats a function of Atomically whose node has died.
 //
 // A participant's node dies, and loses its locks and prepared commits.
-//   - In stage 2, the call is retried at the new owner, if its level allows that. If it lists a lost change, the whole transaction runs
+//   - In stage 2, the call is retried at the new owner. If its level forbids that, or it lists a lost change, the whole transaction runs
 //     again. If no attempt is answered, the calling handler gets an error, and the transaction does not contain the call.
 //   - In stages 3 and 4, the coordinator has the part. If the commit comes before the new fence, it succeeds, and the new owner loads the
 //     change. Otherwise the store refuses it, all roll back, and the transaction runs again.

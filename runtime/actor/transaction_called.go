@@ -101,9 +101,21 @@ func (c *call) joinedScope() *Scope {
 	return s
 }
 
+// openJoinedScope returns the scope of a joined call, which a hook may have opened before the handler.
+func (c *call) openJoinedScope() *Scope {
+	e := c.turn().effects()
+	if e.scope.Load() == nil {
+		e.scope.Store(c.joinedScope())
+	}
+	return e.scope.Load()
+}
+
 // endJoined ends the turn of a joined call. The result contains the changes of the actor and of the handler's own calls.
 func (c *call) endJoined(r rpc.Result) rpc.Result {
 	a := c.activation
+	if r.Fail == nil {
+		c.passivateDeleted()
+	}
 	e, retry := c.endTurn()
 	s := e.scope.Load()
 	fail := cmp.Or(retry, r.Fail)
@@ -113,7 +125,7 @@ func (c *call) endJoined(r rpc.Result) rpc.Result {
 		var own []transaction.Part
 		own, fail = c.ownParts(r, e, parts)
 		if fail == nil && e.deletion.wanted {
-			own, fail = c.retireJoined(own)
+			a.retire()
 		}
 		if fail == nil {
 			if len(parts) > 0 {
@@ -129,11 +141,7 @@ func (c *call) endJoined(r rpc.Result) rpc.Result {
 	if !fail.RetryTransaction { // first, because the undo of an activation drops an actor without a lock from memory
 		parts = append(parts, c.readParts()...)
 	}
-	if fail.RetryTransaction {
-		a.undoTurn(e)
-	} else {
-		a.undoFailedTurn(e)
-	}
+	a.undoTurn(e)
 	return rpc.Result{Fail: fail, Changes: c.changesWith(s, parts, nil)}
 }
 
@@ -152,6 +160,8 @@ func (c *call) changesWith(s *Scope, parts []transaction.Part, statements []stat
 func (c *call) ownParts(r rpc.Result, e *effects, called []transaction.Part) ([]transaction.Part, *rpc.Failure) {
 	// The next turn of the actor may read what these turns have written elsewhere, so it has to wait for them as for a change.
 	isAwaited := len(e.statements) > 0 || (e.hasQueried && c.canBeStoredWith(called))
+	hasHook := e.hasActivated || e.hasReplaced // a rollback has to end the instance
+	isAwaited = isAwaited || (hasHook && c.activation.shard.node.journal != nil)
 	if isAwaited {
 		if fail := c.activation.load(); fail != nil {
 			return nil, retryTransaction("%s cannot be loaded", c.activation.self.Kind())

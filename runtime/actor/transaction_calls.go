@@ -192,6 +192,8 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 			fail = s.retryWithoutStorer(fail.Message)
 		}
 		return s.abort(fail)
+	case isLostWithoutRetry(o, fail):
+		return s.abort(retryTransaction("the call of %s was lost: %s", o.Method.Path(), fail.Message))
 	case s.owner.mustNotSee(fail):
 		s.abort(retryTransaction("the call of %s had no answer in time", o.Method.Path()))
 	}
@@ -208,6 +210,13 @@ func (s *Scope) addResult(o *rpc.Call, r rpc.Result) *rpc.Failure {
 		fail = &undone
 	}
 	return fail
+}
+
+// isLostWithoutRetry reports whether a call has failed for a passing reason, such as the crash of a node, and only its level has kept it from
+// being retried. Its caller would take that for an answer.
+func isLostWithoutRetry(o *rpc.Call, fail *rpc.Failure) bool {
+	mayHaveRun := fail.Outcome != guarantee.NotExecuted && !fail.IsAnswer()
+	return o.Level <= guarantee.AtMostOnce && mayHaveRun && fail.Retryable && !fail.IsTimeoutOrCancel()
 }
 
 // undoneCall returns the failure of a call that has run, and whose changes its transaction has not accepted.

@@ -31,9 +31,6 @@ const (
 	maxSearchPause = time.Second
 	// maxFollowerPause is that bound for a call that waits for earlier messages, because no other call breaks its deadlocks.
 	maxFollowerPause = 100 * time.Millisecond
-	// maxAlertsForNumber bounds how long deadlocks may come back for a call that waits for its number. No undo helps if the undone call is
-	// the one whose end it waits for.
-	maxAlertsForNumber = int(2 * time.Second / deadlock.AlertPause)
 	// questionTimeout bounds the wait for the answer of one node.
 	questionTimeout = 500 * time.Millisecond
 	// maxSearches bounds the searches that a node makes at the same time, and maxToldWaits the waits in one answer.
@@ -75,14 +72,12 @@ type Wait struct {
 	isJoined, stores, onlyReads bool
 	// follower is set if the call is not made yet, and waits for the earlier messages of its caller.
 	follower *follower
-	// refused is set if the call is not made yet, and waits for its number. No mailbox can refuse it then.
-	refused chan<- *rpc.Failure
 
 	// session is that of the node that got the latest attempt. timer is nil after the end. waits.mu guards both.
 	session string
 	timer   *time.Timer
-	// searches counts the searches so far, and alerts those soon after a deadlock that may come back. Only they use these fields.
-	searches, alerts int
+	// searches counts the searches so far. Only they use these fields.
+	searches int
 	breaker          deadlock.Breaker
 }
 
@@ -93,12 +88,6 @@ func (sys *System) BeginWait(t *Turn, s *Scope, o *rpc.Call, session string) *Wa
 		isJoined: o.Transaction != nil, stores: o.Task.Kind == link.TaskStore, onlyReads: o.Method.Options.NoSideEffects})
 }
 
-// BeginWaitForNumber registers that a call of the handler of t waits for the end of earlier calls to its actor. refused gets the
-// failure if only that breaks a deadlock. The caller must call Wait.End.
-func (sys *System) BeginWaitForNumber(t *Turn, o *rpc.Call, refused chan<- *rpc.Failure) *Wait {
-	record, _ := sys.Table.Lookup(o.Kind, o.Shard)
-	return sys.beginWait(&Wait{turn: t, to: o.StateActor(), session: record.Owner, refused: refused})
-}
 
 // beginWaitForMessages registers that a call of the handler waits for the earlier messages to its actor. The caller must call
 // Wait.End.
@@ -213,7 +202,6 @@ func (w *Wait) search() {
 			isAlert := w.breaker.Break(n.Context, w.ask, own)
 			if isAlert {
 				pause = deadlock.AlertPause
-				w.countAlert()
 			}
 			ws.searches.Release()
 		}
@@ -226,16 +214,6 @@ func (w *Wait) search() {
 	}
 }
 
-// countAlert counts a search soon after a deadlock. It refuses a call that waits for its number if its deadlocks keep coming back.
-func (w *Wait) countAlert() {
-	if w.refused == nil || !w.breaker.MayComeBack() {
-		return
-	}
-	w.alerts++
-	if w.alerts > maxAlertsForNumber && w.breaker.IsInDeadlock() {
-		w.refuse("an earlier call of this node to " + w.to.Shard.Kind + " that needs the caller")
-	}
-}
 
 // noteSharing adds a long wait to ws.sharing if it belongs there. s is its transaction, or nil.
 func (ws *waits) noteSharing(w *Wait, s *Scope) {
@@ -264,20 +242,9 @@ func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
 	return holders
 }
 
-// refuse fails a call that waits for its number in this deadlock.
-func (w *Wait) refuse(cycle string) {
-	select {
-	case w.refused <- inDeadlock(cycle):
-	default: // an earlier search has refused it
-	}
-}
 
 // ask implements deadlock.Ask.
 func (w *Wait) ask(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {
-	if w.refused != nil && q.GetAction() == linkv1.WaitQuestion_ACTION_REFUSE && q.GetWait().GetId() == w.id {
-		w.refuse(q.GetCircle())
-		return new(linkv1.WaitAnswer)
-	}
 	n := w.node
 	if session == n.Session.ID() {
 		return n.AnswerAboutWait(q)
@@ -465,9 +432,6 @@ func (a *activation) describeHolders(w *linkv1.Wait) *linkv1.WaitAnswer {
 		h.HasChanges = l.hasWrites.Load()
 		answer.Holders = append(answer.Holders, h)
 	}
-	if isOutside && !w.GetFollowsMessages() { // it waits for its number, and the earlier calls may wait for their commit
-		answer.Holders = append(answer.Holders, a.shard.node.waits.describeSharing()...)
-	}
 	return answer
 }
 
@@ -503,6 +467,6 @@ func (a *activation) refuseQueued(w *linkv1.Wait, cycle string) {
 // inDeadlock returns the failure of a call that is refused to break this deadlock.
 func inDeadlock(cycle string) *rpc.Failure {
 	return rpc.FailedPrecondition("%s", rpc.CleanText("the call was refused, because it is in a deadlock: "+cycle+
-		": methods that declare AT_MOST_ONCE, streams and calls of hooks do not belong to their caller's transaction, so raise the "+
+		": methods that declare AT_MOST_ONCE, streams and the OnActivate of a called actor do not belong to their caller's transaction, so raise the "+
 		"level of the call, make it before the others, or pass the necessary data in the request"))
 }

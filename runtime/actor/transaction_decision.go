@@ -260,7 +260,6 @@ func (l *actorLock) restore(n int) *rpc.Failure {
 func (l *actorLock) setStateTo(n int) *rpc.Failure {
 	a := l.activation
 	d := a.durable
-	d.isMisled = d.isMisled || n != l.present
 	l.present = n
 	d.base = l.base
 	if n > 0 {

@@ -154,9 +154,6 @@ func (s *Scope) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
 
 // ContainsAfterCalls is that of the turn's transaction, which may not exist.
 func (t *Turn) ContainsAfterCalls(ctx context.Context, o *rpc.Call) bool {
-	if t.call.sort() == hookTurn {
-		return false
-	}
 	return t.scope().ContainsAfterCalls(ctx, o)
 }
 

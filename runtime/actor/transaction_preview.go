@@ -165,23 +165,6 @@ func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
 	e.previewTasks = append(e.previewTasks, previewed)
 }
 
-// adoptHook makes the effects of a hook a part of the turn for which the actor is activated, or its instance is
-// replaced. A person does not see those of a replacement, because they depend on earlier undos and not on the call.
-func (c *call) adoptHook(hook *effects, replaces bool) {
-	e := c.turn().effects()
-	e.durable = hook.durable
-	e.hasActivated = !replaces
-	e.hasReplaced = replaces
-	e.reserved = append(e.reserved, hook.reserved...)
-	e.outbox = append(e.outbox, hook.outbox...)
-	e.endless = append(e.endless, hook.endless...)
-	e.hasHookChange = e.hasHookChange || hook.hasHookChange
-	e.changes = append(e.changes, hook.changes...)
-	if !replaces {
-		e.previewTasks = hook.previewTasks
-	}
-}
-
 // describeWrite returns what the transaction changes of a locked actor, after the write of a call.
 func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 	d := c.activation.durable

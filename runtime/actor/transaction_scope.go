@@ -220,6 +220,9 @@ func (t *Turn) enlist(o *rpc.Call) (*Scope, *rpc.Failure) {
 		}
 	}
 	s := e.scope.Load()
+	if c.rules.isHook { // the calls in the mailbox need the hook, however old they are
+		return s, nil
+	}
 
 	// woundYounger interrupts the turn only for transactions that arrive after the scope exists.
 	a := c.activation

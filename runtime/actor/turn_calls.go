@@ -28,6 +28,9 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 		return nil, rpc.FailedPrecondition("a handler cannot manage dead letters or queues, or delete other actors: use another " +
 			"context than the handler's, such as that of a step")
 	}
+	if fail := t.refuseInHook(o); fail != nil {
+		return nil, fail
+	}
 	if fail := t.deferUndeclared(o); fail != nil {
 		return nil, fail
 	}
@@ -56,7 +59,6 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 
 	a := t.call.activation
 	a.shard.node.workers.Yield(a)
-	t.noteCallOfHook(o)
 	joins := t.owns(o)
 	if !joins {
 		t.call.makeFinal(a.shard.kind.handlerReplay)
@@ -66,7 +68,9 @@ func (t *Turn) Join(ctx context.Context, o *rpc.Call) (*Scope, *rpc.Failure) {
 	o.HasWaited = true // the call may first wait for the state store
 	d := t.call.durable
 	mustStore := !joins
-	if d.isWriteBehind() {
+	if t.call.sort() == hookTurn && t.call.transaction == nil {
+		mustStore = true // a conflict of the hook must not undo earlier turns
+	} else if d.isWriteBehind() {
 		mustStore = !t.mayCarryWriteBehind(o, joins)
 	}
 	if mustStore || (d != nil && d.sends()) { // see followMessages
@@ -132,6 +136,10 @@ func (t *Turn) keepInside(o *rpc.Call) *rpc.Failure {
 		return t.scope().joinPreview(o)
 	case watchTurn:
 		return joinWatched(o)
+	case hookTurn:
+		if s := t.scope(); s != nil && s.IsPreview() {
+			return s.joinPreview(o)
+		}
 	}
 	return nil
 }

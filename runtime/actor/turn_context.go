@@ -40,8 +40,6 @@ type Turn struct {
 	// after the handler has returned.
 	effect *effects
 	ended  bool
-	// hasCalledOut is true if a hook has made a call with side effects, which nothing takes back.
-	hasCalledOut bool
 	// A turn that cannot roll back either begins a transaction, or sends undeclared one-way calls at once. sentAtOnce is the method of the
 	// latest such call, or nil.
 	beginsTransaction bool
@@ -207,6 +205,9 @@ func (t *Turn) close() {
 		inner.stop(rpc.ErrTurnEnded)
 	}
 }
+
+// IsPassivation reports whether the turn, which may be nil, is that of OnPassivate.
+func (t *Turn) IsPassivation() bool { return t != nil && t.call.rules.isPassivation }
 
 // IsOver reports whether the turn has ended.
 func (t *Turn) IsOver() bool { return t.call.state.Load() == callDone }

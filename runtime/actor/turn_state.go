@@ -30,8 +30,7 @@ func (d *durable) encode() (encoded []byte, isShared bool, err error) {
 	return encoded, found == sharing.Shared, err
 }
 
-// endSharing makes the next handler find the state as it would after a move. A new instance gets a decoded state anyway, so the old one
-// keeps its memory, to which OnPassivate may still write.
+// endSharing makes the next handler find the state as it would after a move. A new instance gets a decoded state anyway.
 func (d *durable) endSharing() {
 	a := d.activation
 	a.shard.node.Logger.Debug("a state has one message, list or map in two places, so it is decoded again, as after a rollback", a.logFields()...)

@@ -3,6 +3,7 @@ package actor
 import (
 	"bytes"
 	"context"
+	"errors"
 	"fmt"
 
 	"google.golang.org/protobuf/proto"
@@ -29,14 +30,6 @@ import (
 
 // undoTurn drops the effects of a turn, which may be nil, and restores the state before it.
 func (a *activation) undoTurn(e *effects) {
-	if a.durable != nil {
-		a.durable.isMisled = true
-	}
-	a.undoFailedTurn(e)
-}
-
-// undoFailedTurn is undoTurn for a turn whose handler has returned an error, and so knows that its work does not count.
-func (a *activation) undoFailedTurn(e *effects) {
 	e.cancel(a.shard.outbox)
 
 	d := a.durable
@@ -78,9 +71,6 @@ type fitting struct {
 	fit  fit
 	// isTentative is true if an undo may take back what the activation has done. Then each undo needs another activation.
 	isTentative bool
-	// isMisled is true if a turn was undone without its handler's knowledge, and no OnUndo has run since. The fields of the instance may
-	// then have results of this turn, so OnPassivate must not store them.
-	isMisled bool
 	// isUndecoded is true if the message still has undone changes, because no code of the stale instance runs any more. The state is base.
 	isUndecoded bool
 	// uncompared has the reads that have run since the state was last equal to base. See turn_read.go.
@@ -112,9 +102,7 @@ func (d *durable) restoreBase(isChanged bool) error {
 
 // isReadAfterUndo reports whether code of the program may read the present state message after an undo.
 func (d *durable) isReadAfterUndo() bool {
-	instance := d.activation.actor
-	_, hasPassivator := instance.(passivator)
-	return instance == nil || hasPassivator || d.mayKeepInstance()
+	return d.activation.actor == nil || d.mayKeepInstance()
 }
 
 // restore sets the state to an encoded one. It changes the message in place, because the actor keeps the pointer. isChanged is
@@ -201,7 +189,7 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 	}
 
 	// OnActivate is a turn of its own, unless it belongs to that of c.
-	if d := a.durable; fail == nil && d != nil && d.isShared && !c.takesHook(storeEffects) {
+	if d := a.durable; fail == nil && d != nil && d.isShared && !c.takesHook() {
 		d.endSharing()
 		fail = a.runHooksFor(c)
 	}
@@ -252,12 +240,16 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 		}
 	}()
 
-	isRenewed := false
+	err := errStale
 	if d.fit != stale {
-		isRenewed = a.tryOnUndo()
+		err = a.tryOnUndo(c)
 	}
+	_, runsAgain := errors.AsType[*hookRetry](err)
 	switch {
-	case isRenewed:
+	case err == nil:
+	case runsAgain:
+		d.fit = undone
+		fail = a.constructionFailure(c, err)
 	case a.actor == nil: // OnUndo was abandoned
 		fail = a.activate(c)
 	default:
@@ -267,62 +259,51 @@ func (a *activation) renew(c *call) (fail *rpc.Failure) {
 	return fail
 }
 
-// tryOnUndo runs OnUndo, if the actor has it. It returns false if the hook has failed, so that the fields are not reliable.
-func (a *activation) tryOnUndo() (ok bool) {
+// errStale says that an instance needs a successor.
+var errStale = errors.New("the fields of the instance are not reliable")
+
+// tryOnUndo is runOnUndo for an instance that is replaced after a failure of the hook.
+func (a *activation) tryOnUndo(c *call) (err error) {
 	defer func() {
 		if recovered := recover(); recovered != nil {
 			p, stack := describePanic(recovered)
 			a.shard.notify(NoticePanic, a.self.key, "OnUndo panicked", fmt.Sprint(p))
 			a.shard.node.Logger.Error("OnUndo panicked; the actor is created again", a.logFields("panic", p, "stack", stack)...)
+			err = errStale
 		}
 	}()
-	err := a.runOnUndo()
-	if err != nil {
+
+	err = a.runOnUndo(c)
+	if _, runsAgain := errors.AsType[*hookRetry](err); err != nil && !runsAgain {
 		a.shard.node.Logger.Warn("OnUndo failed; the actor is created again", a.logFields("error", err)...)
 	}
-	return err == nil
+	return err
 }
 
-func (a *activation) runOnUndo() error {
-	d := a.durable
-	d.fit = fits
+// runOnUndo runs OnUndo for c, which may be nil, if the actor has it.
+func (a *activation) runOnUndo(c *call) error {
+	a.durable.fit = fits
 	instance, ok := a.actor.(undoer)
 	if !ok {
 		return nil
 	}
-	if err := a.runHook(hook{name: "OnUndo", run: instance.OnUndo}, refuseEffects, nil); err != nil {
-		return err
-	}
-	d.isMisled = false
-	return nil
+	return a.runHook(a.hookFor(c, hook{name: "OnUndo", run: instance.OnUndo, rules: undoRules, replaces: true}))
 }
 
-// replace gives the actor another instance for the call c. That is a passivation and an activation, except that the streams stay.
-//
-// While a transaction has locked the actor, nothing else can be stored, and the hooks see changes that may still be undone. So what
-// they do belongs to the turn of c. If that is undone, the next replacement does it again.
+// replace gives the actor another instance for the call c, which may be nil. That is an activation, except that the streams stay.
 func (a *activation) replace(c *call) *rpc.Failure {
 	d := a.durable
-	kind := a.shard.kind
 	old := a.actor
-	before := a.durable.base
-	mode := storeEffects
-	joined := (*call)(nil)
-	if a.lock != nil && c.transaction != nil {
-		mode = joinTurn
-		joined = c
-	}
+	before := d.base
 
 	a.endContext(endRolledBack)
-	a.runPassivator(mode, joined)
-	isAbandoned := a.actor == nil // the hook still uses the old instance, and the streams have ended
-	d.state = kind.newState()     // goroutines of the old instance may still use the old message
+	d.state = a.shard.kind.newState() // goroutines of the old instance may still use the old message
 	d.isUndecoded = false
 	if err := proto.Unmarshal(d.base, d.state); err != nil {
 		a.dropMemory()
 		return notActivated(a.self.Kind(), err)
 	}
-	if fail := a.construct(d.state, mode, joined); fail != nil {
+	if fail := a.construct(d.state, c, true); fail != nil {
 		return fail
 	}
 	if fail := d.adopt(); fail != nil {
@@ -330,16 +311,13 @@ func (a *activation) replace(c *call) *rpc.Failure {
 	}
 
 	// The earlier turns may not be stored yet, so a refused commit can take back a change of the activation, too.
-	d.isTentative = !bytes.Equal(before, d.base) || (joined != nil && joined.hasReplaced())
-	if err := a.runOnUndo(); err != nil {
+	d.isTentative = !bytes.Equal(before, d.base) || (c != nil && c.hasReplaced())
+	if err := a.runOnUndo(c); err != nil {
 		a.endContext(endRolledBack)
-		a.runPassivator(mode, joined)
 		a.dropMemory()
-		return notActivated(a.self.Kind(), fmt.Errorf("OnUndo: %w", err))
+		return a.constructionFailure(c, fmt.Errorf("OnUndo: %w", err))
 	}
-	if !isAbandoned {
-		a.carryStreams(old)
-	}
+	a.carryStreams(old)
 	return nil
 }
 

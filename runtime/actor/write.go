@@ -21,11 +21,22 @@ import (
 func (d *durable) submit(w journal.Write) *rpc.Failure { return d.stage(&w, nil, nil, nil) }
 
 // submitFor is submit for the write of a call with result r, which waits for the commit. If s is not nil, it is the
-// transaction of the turn, and parts come from the calls of the handler. The called actors of this node are free then.
-//
-// If the store may refuse the write because of its contents, submitFor also waits until it is stored or refused, and so do the
-// called actors. The earlier turns of the actors are stored first.
+// transaction of the turn, and parts come from the calls of the handler.
 func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []transaction.Part) rpc.Result {
+	reply := new(group.DeferredReply)
+	if fail := d.stageTurn(w, s, parts, reply); fail != nil {
+		return rpc.Failed(fail)
+	}
+	d.noteStagedTurn()
+	d.reply = reply
+	return r
+}
+
+// stageTurn stages the write of a handler or a hook. s and reply may be nil. The called actors of this node are free then.
+//
+// If the store may refuse the write because of its contents, stageTurn also waits until it is stored or refused, and so do the
+// called actors. The earlier turns of the actors are stored first.
+func (d *durable) stageTurn(w *journal.Write, s *Scope, parts []transaction.Part, reply *group.DeferredReply) *rpc.Failure {
 	w.Alone = d.mayBeRefused(w, parts)
 	if w.Alone {
 		_ = d.settle() // stage returns the error
@@ -39,20 +50,16 @@ func (d *durable) submitFor(w *journal.Write, r rpc.Result, s *Scope, parts []tr
 		s.root.isNeeded.Store(true) // a later turn that shared the transaction would be refused with it
 	}
 
-	reply := new(group.DeferredReply)
 	if fail := d.stage(w, s, parts, reply); fail != nil {
-		return rpc.Failed(fail)
+		return fail
 	}
-	d.noteStagedTurn()
-	d.reply = reply
-
 	if w.Alone {
-		_ = d.participant.Settle() // the reply gets the error
+		_ = d.participant.Settle() // who waits for the commit gets the error
 	}
 	if s != nil {
 		s.afterStaging(parts)
 	}
-	return r
+	return nil
 }
 
 // stage passes a write to the group. Only its transaction may do that for a locked actor, because each write contains the state, with

@@ -193,6 +193,13 @@ func (o *outgoing) mayRetry(fail *rpc.Failure) bool {
 	return o.Level >= guarantee.AtLeastOnce && o.Method.CallRetry().Allows(o.tries+1)
 }
 
+// waitsForHost reports whether the call waits while no node hosts its actor. That of a transaction does at each level, because the failure
+// would become its answer. An operator gets the reason at once, and so does OnPassivate, which may run because the last host stops.
+func (o *outgoing) waitsForHost() bool {
+	isRetried := o.Level >= guarantee.AtLeastOnce || o.joined != nil
+	return isRetried && o.visit == nil && !o.turn.IsPassivation()
+}
+
 // canRunOn reports whether a member has the called method. During an upgrade, the nodes of a kind
 // have different versions of its service.
 func (o *outgoing) canRunOn(m *member.Member) bool {

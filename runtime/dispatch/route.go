@@ -102,7 +102,7 @@ func (rt *router) claimant(o *outgoing) (*route, *rpc.Failure) {
 		f := rpc.Refuse(connect.CodeUnavailable,
 			"no live node of cluster %q hosts %s: "+
 				"start one with its Host option, or wait until one is back", rt.Cluster, o.Method.Kind.Name)
-		f.Retryable = o.Level >= guarantee.AtLeastOnce && o.visit == nil // an operator gets the reason at once
+		f.Retryable = o.waitsForHost()
 		return nil, f
 	}
 

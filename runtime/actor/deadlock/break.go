@@ -58,8 +58,6 @@ type Breaker struct {
 	// last is the deadlock of the last search, or nil. found is when a search has last found one.
 	last  cycle
 	found time.Time
-	// hadSharedCommit is true if the deadlock that was found last has a call that waits for a shared commit.
-	hadSharedCommit bool
 	// hopeless is when a search has first found a deadlock that only an error can break. Other transactions may interrupt that deadlock
 	// again and again, so it need not have the same calls each time.
 	hopeless time.Time
@@ -73,7 +71,6 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAler
 	b.last = c
 	if c != nil {
 		b.found = time.Now()
-		b.hadSharedCommit = slices.ContainsFunc(c, func(x step) bool { return x.blocksCommit })
 		if b.Follower != nil {
 			b.breakOrder(ctx, ask, c, isConfirmed)
 		} else if !slices.ContainsFunc(c, step.isFollower) { // otherwise that call breaks it
@@ -83,12 +80,7 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAler
 	return time.Since(b.found) < alertTime
 }
 
-// IsInDeadlock reports whether the last search has found a deadlock.
-func (b *Breaker) IsInDeadlock() bool { return b.last != nil }
 
-// MayComeBack reports whether the deadlock that was found last can outlast an undo. That of a shared commit cannot, because the sharing turn
-// runs alone next time. It may not even be a deadlock, because a node does not know for which of its sharing turns a commit waits.
-func (b *Breaker) MayComeBack() bool { return !b.hadSharedCommit }
 
 // breakDeadlock takes the mildest way that helps. isConfirmed is true if the search before has found the same deadlock.
 func (b *Breaker) breakDeadlock(ctx context.Context, ask Ask, c cycle, isConfirmed bool) {

@@ -39,8 +39,6 @@ type step struct {
 	// isQueued is true if the holder keeps the call waiting, usually in the mailbox. Otherwise holder is its own handler.
 	isQueued bool
 	holder   *linkv1.Holder
-	// blocksCommit is true if the actor's node has named the holder as a turn that shares a commit, and not as a holder of the actor.
-	blocksCommit bool
 }
 
 // find returns a deadlock that contains the call, or nil.
@@ -76,7 +74,6 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 		if !IsRelay(w) && s.isOnPath(w, h) {
 			continue // a holder with several calls would appear twice in one deadlock
 		}
-		blocksCommit := h.GetRootTurn().GetIsShared() // the root does not know that after an undo
 		if id := h.GetTransaction(); id != nil && answer.GetIsQueued() {
 			for _, root := range s.ask(ctx, id.GetSession(), &linkv1.WaitQuestion{Transaction: id}).GetHolders() {
 				h.RootTurn = root.GetRootTurn()
@@ -86,7 +83,7 @@ func (s *search) leadsBack(ctx context.Context, w *linkv1.Wait) bool {
 			}
 		}
 
-		s.path = append(s.path, step{w, answer.GetIsQueued(), h, blocksCommit})
+		s.path = append(s.path, step{w, answer.GetIsQueued(), h})
 		for _, next := range h.GetWaits() {
 			isCycle := s.leadsBack(ctx, next)
 			if isCycle {

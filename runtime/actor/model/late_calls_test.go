@@ -65,6 +65,7 @@ func (g *stepper) next(w *lateState, tracing bool, out func(string, *lateState, 
 				case f.phase == onItsWay:
 					g.arrives(r, c)
 					g.wounds(r, f.place, tree[c].actor)
+					g.breaksDeadlockOfHook(r, c)
 				case f.phase != handled:
 				case f.awaits|f.waiting != 0:
 					g.admitsCalls(r, c)
@@ -184,7 +185,7 @@ func (g *stepper) arrives(r, c int) {
 	a := g.site(r, c).actor
 	f := &x.frames[c]
 	e := &g.w.cells[a]
-	if !e.admits(r) {
+	if !e.admits(r) || g.awaitsHook(g.w, a) {
 		return
 	}
 	if x.heard.has(g.node(a)) || (e.lock.place > f.place && g.has(earlierIsRefused)) {
@@ -276,7 +277,8 @@ func (g *stepper) returns(r, c int) {
 	} else {
 		g.step(label{"{call} returns", r, c, 0}, func(u *lateState) {
 			g.prepare(u, r, c, at.change)
-			if g.stateless.has(at.actor) && !g.has(undeclaredCallsJoin) {
+			leavesHook := g.isHook(r) && at.caller == 0 && !g.has(callsOfHooksJoin)
+			if leavesHook || (g.stateless.has(at.actor) && !g.has(undeclaredCallsJoin)) {
 				g.commitAlone(u, r, c)
 			}
 			g.reply(u, r, c)

@@ -43,6 +43,8 @@ const (
 	undeclaredMessagesWait                       // the one-way call of such an actor is stored with the transaction
 	keptChangesJoin                              // the caller of a handler that keeps its changes with an error takes them over
 	passedErrorsUndo                             // a handler that passes such an error on is undone with its calls
+	callsOfHooksJoin                             // the calls of a hook belong to its transaction
+	hookDeadlocksAreBroken                       // a call of a hook is refused if it waits for a transaction that waits for the hook
 	endOfLateRules
 
 	// callsTakeTurns is all that keeps the calls of goroutines apart.
@@ -63,6 +65,8 @@ type lateScene struct {
 	stateless set
 	// keeps has the called actors whose handlers return an error that keeps their changes.
 	keeps set
+	// hasHook is true if the last transaction is the OnActivate of its root.
+	hasHook bool
 	// timeouts is the number of calls that are given up. faults is that of partitions, lost writes and failed handlers.
 	timeouts, faults uint8
 	// attempts is the number of attempts that must be enough for the oldest transaction, or 0.

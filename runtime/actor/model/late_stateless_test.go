@@ -2,8 +2,8 @@
 
 package model
 
-// This file contains what differs in the second model for actors without a state. Their calls are not retried, so a lost one is a call that
-// is given up.
+// This file contains what differs in the second model for actors without a state. If one of their calls is lost, the transaction fails,
+// and runs again.
 
 // storesMessage reports whether the handler of a stateless actor adds a part to the transaction. It does that only for a one-way call,
 // which is its change. It follows Turn.deferUndeclared and call.ownParts. p is the part that the handler knows.

@@ -53,6 +53,12 @@ var (
 	passedOn  = lateScene{calls: "*(0(1),2)/1", keeps: only(1), faults: 1}
 )
 
+// These scenes have a hook.
+var (
+	welcomeBonus    = lateScene{calls: "*(1)/1(2)", hasHook: true, timeouts: 1, faults: 1}
+	hookNeedsLocked = lateScene{calls: "*(2,1)/1(2)", hasHook: true, faults: 1}
+)
+
 // TestLateCallsModel checks that calls which are given up do no harm, and that the protocol alone ends all transactions after
 // the last fault. CAJUN_TESTS=all adds a fault to each scene that has no limit of attempts.
 func TestLateCallsModel(t *testing.T) {
@@ -104,6 +110,12 @@ func TestLateCallsModel(t *testing.T) {
 		"its caller keeps its changes, too":                       {calls: "*(0(1),1)/1", keeps: only(0) | only(1), timeouts: 1, faults: 1},
 		"it is on the root's node":                                {calls: "0(1,2,1)/1", nodes: "001", keeps: only(1), timeouts: 1},
 		"goroutines get errors that keep changes":                 {calls: "*{0(2),1}/1", keeps: only(1) | only(2), timeouts: 1},
+		"a hook pays a bonus":                                     welcomeBonus,
+		"a hook calls an actor that its caller has locked":        hookNeedsLocked,
+		"a hook calls the root that waits for it":                 {calls: "0(1)/1(0)", hasHook: true, faults: 1},
+		"a hook changes what its caller has read":                 {calls: "0(r2,1,2)/1(2)", hasHook: true, faults: 1},
+		"a hook on its caller's node":                             {calls: "0(1,2)/1(2)", nodes: "000", hasHook: true, faults: 1},
+		"a hook joins the transaction that has locked its actor":  {calls: "*(1,1(2),r2)/2", timeouts: 1, faults: 1},
 		"goroutines read":                                         {calls: "*{r0,r1}/0(1)", timeouts: 1, faults: 1},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -204,6 +216,8 @@ func TestLateCallsNeedEachRule(t *testing.T) {
 		{"its one-way call waits for the commit", undeclaredMessagesWait, lateScene{calls: "0(1)", stateless: only(1), faults: 1}, storedTwice},
 		{"the changes that an error keeps join the transaction", keptChangesJoin, throttled, answeredAndLost},
 		{"a handler that passes such an error on is undone", passedErrorsUndo, passedOn, storedGivenUp},
+		{"the calls of a hook belong to its transaction", callsOfHooksJoin, lateScene{calls: "*(1)/1(2)", hasHook: true, faults: 1}, storedTwice},
+		{"a deadlock through a hook is broken", hookDeadlocksAreBroken, hookNeedsLocked, neverEnds},
 	} {
 		tested |= c.without
 		t.Run(c.name, func(t *testing.T) { c.scene.find(t, c.without, c.want) })

@@ -16,6 +16,9 @@ func (g *stepper) wounds(r int, place uint8, a int) {
 	if holder < 0 || g.site(holder, call).first == 0 { // a handler without calls ends by itself
 		return
 	}
+	if g.isHook(holder) && call == 0 { // the call needs the hook, too
+		return
+	}
 	switch {
 	case holder == r && g.w.runs[r].frames[call].place < place && g.has(laterCallInterrupts),
 		holder == r^1 && g.w.runs[r].isLater && g.has(laterRunInterrupts),

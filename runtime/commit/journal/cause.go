@@ -21,11 +21,10 @@ const (
 	ByRefusal
 	// ByProgress stores how far a process has come.
 	ByProgress
-	// ByHook has the messages and timers of a hook that has not changed the state.
+	// ByHook has the messages, timers and calls of a hook that has not changed the state.
 	ByHook
-	// ByActivation has those of OnActivate with its change of the state, and ByPassivation those of OnPassivate.
+	// ByActivation has those of OnActivate with its change of the state.
 	ByActivation
-	ByPassivation
 	// ByRequest is a call that runs no handler: it stores a message or a timer, or the transaction of another node.
 	ByRequest
 	// ByOperator is the request of an operator.
@@ -67,7 +66,7 @@ const (
 
 func (c Cause) rule() rule {
 	switch c {
-	case ByHandler, ByPatch, ByPassivation:
+	case ByHandler, ByPatch:
 		return rule{state: createsActor, renewsTTL: true, wakesWatches: true, history: ItsChanges}
 	case ByRead, ByHook:
 		return rule{renewsTTL: true}

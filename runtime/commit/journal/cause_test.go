@@ -20,7 +20,7 @@ func TestOnlyChangesCreateActors(t *testing.T) {
 				t.Errorf("cause %d without SetState leaves %q, want the latest state", cause, got)
 			}
 			w.SetState([]byte("new"))
-			isChange := cause == journal.ByHandler || cause == journal.ByActivation || cause == journal.ByPassivation
+			isChange := cause == journal.ByHandler || cause == journal.ByActivation
 			if creates := missing.StateAfter(&w) != nil; creates != isChange {
 				t.Errorf("cause %d creates an actor: %v", cause, creates)
 			}

@@ -36,7 +36,8 @@ type cells struct {
 	store *cellStore
 	// entry is the node that makes the calls of the test, or nil for the first one of the Cluster.
 	entry *cajun.Node
-	// onActivate, onPassivate and onUndo have the hooks by the keys of their actors. Set them before the first call.
+	// onActivate, onPassivate and onUndo have the hooks by the keys of their actors. Set them before the first call. Only visitors have
+	// OnPassivate.
 	onActivate, onPassivate, onUndo map[string]handler
 	// onConstruct runs in the constructor of each cell, unless it is nil.
 	onConstruct func(*cell)
@@ -236,7 +237,6 @@ func (c *cell) Once(ctx context.Context, s script) error                  { retu
 func (c *cell) Hint(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) Work(ctx context.Context, s script) error                  { return c.Tell(ctx, s) }
 func (c *cell) OnActivate(ctx context.Context) error                      { return c.hook(ctx, c.w.onActivate) }
-func (c *cell) OnPassivate(ctx context.Context) error                     { return c.hook(ctx, c.w.onPassivate) }
 func (c *cell) OnUndo(ctx context.Context) error                          { return c.hook(ctx, c.w.onUndo) }
 
 // settler begins the keys of the actors that give the shards their owners.

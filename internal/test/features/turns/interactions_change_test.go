@@ -13,9 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/guarantee"
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
-	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	staffv1 "github.com/cajun-go/cajun/internal/test/support/gen/staff/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/staff/v1/staffv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
@@ -85,13 +83,6 @@ func TestReplacedStateFailsItsActivation(t *testing.T) {
 		w.onActivate["a"] = all(tell("b", add(1)), replaceState)
 		w.wantRefusal(w.try(w.ctx, "a", add(1)), replacedState)
 		time.Sleep(time.Second)
-		w.want("b", 0, "")
-	})
-	withCells(t, "OnPassivate", 1, func(w *cells) {
-		w.onPassivate["a"] = all(replaceState, add(1), tell("b", add(1)))
-		w.do("a", leave)
-		time.Sleep(time.Second)
-		w.log.Want(w, replacedState)
 		w.want("b", 0, "")
 	})
 }
@@ -210,43 +201,14 @@ func TestOnActivateTakesUniqueValue(t *testing.T) {
 	}, host)
 }
 
-func TestOnPassivateCommits(t *testing.T) {
-	for name, end := range map[string]func(*cells){
-		"Passivate": func(w *cells) { w.check(w.get(w.ctx, "a", leave)) },
-		"rollback": func(w *cells) {
-			harness.WantError(w, w.try(w.ctx, "a", add(100), fail), "planned")
-			w.check(w.get(w.ctx, "a"))
-		},
-		"rollback in a transaction": func(w *cells) {
-			w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
-				w.check(w.try(ctx, "a", note("x")))
-				harness.WantError(w, w.try(ctx, "a", add(100), fail), "planned")
-				return w.try(ctx, "a", func(_ context.Context, c *cell) error { c.state.Notes = ""; return nil })
-			}))
-		},
-	} {
-		withCells(t, name, 1, func(w *cells) {
-			w.onPassivate["a"] = add(7)
-			end(w)
-			time.Sleep(time.Second)
-			w.wantStored("a", 7, "")
-		})
-	}
-	withCells(t, "error", 1, func(w *cells) {
-		w.onPassivate["a"] = all(add(7), fail)
-		w.do("a", add(1), leave)
-		time.Sleep(time.Second)
-		w.log.Want(w, "OnPassivate failed")
-		w.want("a", 1, "")
-	})
-}
-
 func TestChangeOfHookEndsWait(t *testing.T) {
 	withCells(t, "", 1, func(w *cells) {
-		w.onPassivate["a"] = add(1)
 		w.check(w.cell("a").Flow(w.ctx, w.script(tell("log", note("woken")))))
 		time.Sleep(time.Second)
 		w.do("a", leave)
+		time.Sleep(time.Second)
+		w.onActivate["a"] = add(1)
+		w.check(w.get(w.ctx, "a"))
 		time.Sleep(time.Second)
 		w.want("log", 0, "woken")
 	})
@@ -254,7 +216,6 @@ func TestChangeOfHookEndsWait(t *testing.T) {
 
 func TestChangeOfHookWakesWatch(t *testing.T) {
 	withCells(t, "", 1, func(w *cells) {
-		w.onPassivate["a"] = add(1)
 		ctx, cancel := context.WithTimeout(w.ctx, time.Second)
 		defer cancel()
 		var seen []int64
@@ -265,6 +226,9 @@ func TestChangeOfHookWakesWatch(t *testing.T) {
 			}
 			time.Sleep(10 * time.Millisecond)
 			w.check(w.get(w.ctx, "a", leave))
+			time.Sleep(10 * time.Millisecond)
+			w.onActivate["a"] = add(1)
+			w.check(w.get(w.ctx, "a"))
 		}
 		if fmt.Sprint(seen) != "[0 1]" {
 			w.Errorf("the watch has shown %v", seen)
@@ -272,11 +236,12 @@ func TestChangeOfHookWakesWatch(t *testing.T) {
 	})
 }
 
-// TestHookOutdatesEarlierRead has a refusal in a transaction, after which OnPassivate commits a change of what the transaction has read.
+// TestHookOutdatesEarlierRead has a refusal in a transaction, after which the next OnActivate commits a change of what the transaction has read.
 func TestHookOutdatesEarlierRead(t *testing.T) {
 	withCells(t, "", 1, func(w *cells) {
 		var first, second int
-		w.onPassivate["a"] = welcome
+		w.do("a")
+		w.onActivate["a"] = welcome
 		w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
 			_ = w.try(ctx, "a", func(_ context.Context, c *cell) error { first = len(c.state.Notes); return errPlanned })
 			return w.try(ctx, "a", func(_ context.Context, c *cell) error { second = len(c.state.Notes); return nil }, add(1))
@@ -285,99 +250,4 @@ func TestHookOutdatesEarlierRead(t *testing.T) {
 			w.Errorf("one run has seen notes of %d and %d bytes", first, second)
 		}
 	})
-}
-
-// till collects amounts in a field, and adds them to its state when it leaves memory.
-type till struct {
-	state     *seamsv1.State
-	collected int64
-}
-
-func (t *till) OnPassivate(context.Context) error {
-	t.state.Value += t.collected
-	return nil
-}
-
-func TestOnPassivateCommitsNoUndoneAmount(t *testing.T) {
-	kind := &cajun.Kind{Name: "seams.v1.Till", Shards: 1, Delivery: guarantee.ExactlyOnce}
-	pay := cajun.NewMethod[*seamsv1.State, *seamsv1.State](kind, "Pay", cajun.MethodOptions{})
-	host := cajun.HostWithState(kind, func(_ *cajun.Self, s *seamsv1.State) (*till, error) { return &till{state: s}, nil },
-		cajun.Handle(pay, func(t *till, _ context.Context, r *seamsv1.State) (*seamsv1.State, error) {
-			if r.GetValue() < 0 {
-				return nil, errPlanned
-			}
-			t.collected += r.GetValue()
-			t.state.Notes += r.GetNotes()
-			return proto.CloneOf(t.state), nil
-		}))
-	wantValue := func(w *cells, want int64) {
-		w.Helper()
-		s, err := pay.Call(w.ctx, cajun.NewPid(w.Node(0), kind, "a"), new(seamsv1.State))
-		w.check(err)
-		if s.GetValue() != want {
-			w.Errorf("the till has %d, want %d", s.GetValue(), want)
-		}
-	}
-
-	withCells(t, "the payer fails", 1, func(w *cells) {
-		credit := func(ctx context.Context, c *cell) error {
-			return errOf(pay.Call(ctx, cajun.NewPid(c.Self, kind, "a"), &seamsv1.State{Value: 5, Notes: "paid"}))
-		}
-		harness.WantError(w, w.try(w.ctx, "payer", credit, fail), "planned")
-		wantValue(w, 0)
-		w.log.Want(w, "rolled back")
-	}, host)
-	withCells(t, "the till refuses a later call", 1, func(w *cells) {
-		pid := cajun.NewPid(w.Node(0), kind, "a")
-		w.check(errOf(pay.Call(w.ctx, pid, &seamsv1.State{Value: 5})))
-		harness.WantError(w, errOf(pay.Call(w.ctx, pid, &seamsv1.State{Value: -1})), "planned")
-		harness.WantError(w, w.try(w.ctx, "payer", func(ctx context.Context, c *cell) error {
-			return errOf(pay.Call(ctx, cajun.NewPid(c.Self, kind, "a"), &seamsv1.State{Value: -1}))
-		}), "planned")
-		wantValue(w, 5)
-	}, host)
-}
-
-// purse hands its value to another actor when it leaves memory.
-type purse struct {
-	state    *seamsv1.State
-	handOver func(ctx context.Context, value int64) error
-}
-
-func (p *purse) OnPassivate(ctx context.Context) error {
-	value := p.state.Value
-	p.state.Value = 0
-	return p.handOver(ctx, value)
-}
-
-// TestOnPassivateKeepsChangeWithItsCall needs the change of the hook after a rollback, because nothing takes its call back.
-func TestOnPassivateKeepsChangeWithItsCall(t *testing.T) {
-	var handOver func(*cajun.Self) func(context.Context, int64) error
-	kind := &cajun.Kind{Name: "seams.v1.Purse", Shards: 1, Delivery: guarantee.ExactlyOnce}
-	pay := cajun.NewMethod[*seamsv1.State, *seamsv1.State](kind, "Pay", cajun.MethodOptions{})
-	host := cajun.HostWithState(kind, func(self *cajun.Self, s *seamsv1.State) (*purse, error) { return &purse{s, handOver(self)}, nil },
-		cajun.Handle(pay, func(p *purse, _ context.Context, r *seamsv1.State) (*seamsv1.State, error) {
-			p.state.Value += r.GetValue()
-			return proto.CloneOf(p.state), nil
-		}))
-
-	withCells(t, "", 1, func(w *cells) {
-		handOver = func(self *cajun.Self) func(context.Context, int64) error {
-			return func(ctx context.Context, value int64) error {
-				return errOf(seamsv1cajun.NewCellPid(self, "vault").Do(ctx, w.script(add(value))))
-			}
-		}
-		pid := cajun.NewPid(w.Node(0), kind, "a")
-		w.check(errOf(pay.Call(w.ctx, pid, &seamsv1.State{Value: 5})))
-		harness.WantError(w, w.try(w.ctx, "payer", func(ctx context.Context, c *cell) error {
-			return errOf(pay.Call(ctx, cajun.NewPid(c.Self, kind, "a"), &seamsv1.State{Value: 1}))
-		}, fail), "planned")
-
-		left, err := pay.Call(w.ctx, pid, new(seamsv1.State))
-		w.check(err)
-		w.want("vault", 5, "")
-		if left.GetValue() != 0 {
-			t.Errorf("the purse has handed 5 over, and still has %d", left.GetValue())
-		}
-	}, host)
 }

@@ -139,14 +139,14 @@ func TestOrderBehindAnotherCaller(t *testing.T) {
 func TestDrainWaitsForPausedCall(t *testing.T) {
 	neutral.Except(t, neutral.Deadline) // the rerun finds no host for its own call, and has to time out before the drain does
 	withCells(t, "", 1, func(w *cells) {
-		w.onPassivate["cart"] = tell("log", note("left"))
+		w.onActivate["cart"] = tell("log", note("new"))
 		w.do("cart", put("x"))
 		w.store.failedReads.Store(5)
 		w.do("sender", hint("cart", priced("1 ")))
 		w.check(w.Node(0).Drain(w.ctx))
 		w.Restart(0)
 		time.Sleep(time.Second)
-		w.want("log", 0, "leftleft") // one instance leaves after the rollback of the paused call, and one for the drain
+		w.want("log", 0, "newnew") // the second instance follows the rollback of the paused call
 	})
 }
 

@@ -49,7 +49,7 @@ func TestRefusalOutlastsMemory(t *testing.T) {
 func TestUndoneTimerOutlastsMemory(t *testing.T) {
 	for name, hook := range map[string]handler{"alone": nil, "with a commit of a hook": tell("log")} {
 		withCells(t, name, 1, func(w *cells) {
-			w.onPassivate["a"] = hook
+			w.onActivate["a"] = hook
 			w.do("a", later(all(call("b", leave), pause(time.Millisecond), add(1), leave)))
 			time.Sleep(5 * time.Second)
 			w.want("a", 1, "")

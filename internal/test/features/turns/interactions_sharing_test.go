@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun"
-	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
@@ -202,18 +201,6 @@ func TestSharedCommitBehindAnotherWait(t *testing.T) {
 		})
 		w.want(called, 1, "123")
 	})
-	for name, busy := range map[string]time.Duration{"outstanding calls": 0, "outstanding calls at a busy actor": 3 * time.Second} {
-		withCells(t, name, 2, func(w *cells) {
-			called := w.on(0)
-			waiter := w.on(0)
-			w.onPassivate[waiter] = call(called, note("left"))
-			calls := slices.Repeat([]func(){func() { w.do(called, add(1)) }}, guarantee.MaxOutstanding)
-			play(w, called, waiter, append(calls, func() { w.do(waiter, leave) }, func() {
-				w.check(errOf(w.cell(called).Get(w.ctx, w.script(pause(busy)))))
-			})...)
-			w.want(called, 1+guarantee.MaxOutstanding, "left")
-		})
-	}
 }
 
 // TestSharingHidesNoDeadlockOfSendAll has many slow receivers before the one that calls the sender, and a shared turn that has no part in it.
@@ -250,33 +237,4 @@ func TestSharingHidesNoDeadlockOfSendAll(t *testing.T) {
 		})
 		w.want(last, 0, "12")
 	})
-}
-
-// TestSharingTurnsRefuseNoCallOutsideOfDeadlock has a call that waits for its number behind a slow read. Many shared turns wait for its caller
-// meanwhile, also after their undo. None of them holds a commit that the call needs.
-func TestSharingTurnsRefuseNoCallOutsideOfDeadlock(t *testing.T) {
-	for _, turns := range []int{10, 60} {
-		withCells(t, fmt.Sprint(turns), 2, func(w *cells) {
-			called := w.on(0)
-			waiter := w.on(0)
-			w.onPassivate[waiter] = call(called, note("left"))
-			callWaiter := func(ctx context.Context, c *cell) error { return call(waiter)(context.WithoutCancel(ctx), c) }
-			functions := append(slices.Repeat([]func(){func() { time.Sleep(time.Millisecond); w.do(called, add(1)) }}, guarantee.MaxOutstanding),
-				func() { w.check(errOf(w.cell(called).Get(w.ctx, w.script(pause(9*time.Second))))) },
-				func() { time.Sleep(10 * time.Millisecond); w.do(waiter, leave) })
-			for i := range turns {
-				root := w.on(0)
-				remote := w.on(1)
-				functions = append(functions, func() {
-					time.Sleep(100*time.Millisecond + 7*time.Second*time.Duration(i)/time.Duration(turns))
-					together(func() { w.do(root, call(remote, add(1)), pause(130*time.Microsecond)) },
-						func() { w.do(root, call(remote, add(1)), callWaiter) })
-				})
-			}
-			together(functions...)
-			time.Sleep(time.Second)
-			delete(w.onPassivate, waiter)
-			w.want(called, guarantee.MaxOutstanding, "left")
-		})
-	}
 }

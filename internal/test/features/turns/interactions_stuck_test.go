@@ -242,19 +242,8 @@ func TestStuckHookIsAbandoned(t *testing.T) {
 		trigger func(*cells)
 		value   int64
 	}{
-		"OnActivate":  {func(w *cells) hooks { return w.onActivate }, func(w *cells) { w.do("a", leave); time.Sleep(time.Second) }, 1},
-		"OnPassivate": {func(w *cells) hooks { return w.onPassivate }, func(w *cells) { w.do("a", leave) }, 1},
-		"OnPassivate after a deletion": {func(w *cells) hooks { return w.onPassivate },
-			func(w *cells) { _ = w.try(w.ctx, "a", remove) }, 0},
-		"OnUndo": {func(w *cells) hooks { return w.onUndo }, func(w *cells) { _ = w.try(w.ctx, "a", add(1), fail) }, 1},
-		"OnUndo before OnPassivate": {func(w *cells) hooks { return w.onUndo },
-			func(w *cells) { _ = w.try(w.ctx, "a", add(1), leave, fail) }, 1},
-		"OnPassivate of a replaced instance": {func(w *cells) hooks { return w.onPassivate }, func(w *cells) {
-			_ = w.try(w.ctx, "a", func(_ context.Context, c *cell) error {
-				c.held = func() int64 { return c.state.Value }
-				return errPlanned
-			})
-		}, 1},
+		"OnActivate": {func(w *cells) hooks { return w.onActivate }, func(w *cells) { w.do("a", leave); time.Sleep(time.Second) }, 1},
+		"OnUndo":     {func(w *cells) hooks { return w.onUndo }, func(w *cells) { _ = w.try(w.ctx, "a", add(1), fail) }, 1},
 	}
 	for name, c := range cases {
 		withCells(t, name, 1, func(w *cells) {
@@ -273,6 +262,25 @@ func TestStuckHookIsAbandoned(t *testing.T) {
 			_ = w.try(w.ctx, "a")
 			time.Sleep(abandonTime)
 			trap.wantAbandoned("a", c.value, "")
+		})
+	}
+}
+
+func TestStuckOnPassivateIsAbandoned(t *testing.T) {
+	for name, end := range map[string]func(*cells){
+		"Passivate":                 func(w *cells) { _ = w.visit(w.ctx, "v", leave) },
+		"deletion":                  func(w *cells) { _ = w.visit(w.ctx, "v", remove) },
+		"deletion in a transaction": func(w *cells) { _ = w.try(w.ctx, "admin", visits("v", remove)) },
+	} {
+		withVisitors(t, name, 1, func(w *cells) {
+			trap := w.newTrap(1)
+			w.onPassivate["v"] = all(call("lobby", add(1)), trap.hang)
+			end(w)
+			time.Sleep(abandonTime)
+			w.log.Want(w, "is abandoned")
+			w.want("lobby", 0, "")
+			w.check(w.visit(w.ctx, "v"))
+			trap.release()
 		})
 	}
 }

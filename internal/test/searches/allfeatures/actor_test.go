@@ -78,7 +78,10 @@ func (w *history) hosts(machine int) cajun.Option {
 		promisesv1cajun.HostCell(func(self *cajun.Self, s *promisesv1.CellState) (*actor, error) {
 			return construct(&actor{self: self, state: s, rows: promisesv1cajun.NewCellCollections(self)})
 		}, processes{w}),
-		promisesv1cajun.HostDesk(func(self *cajun.Self) (*actor, error) { return construct(&actor{self: self}) }),
+		promisesv1cajun.HostDesk(func(self *cajun.Self) (desk, error) {
+			a, err := construct(&actor{self: self})
+			return desk{a}, err
+		}),
 		extend.WithConfig(func(c *engine.Config) error {
 			for i, h := range c.Hosts {
 				if kind := *h.Kind; slices.Contains(w.hostedKinds(), kind.Name) {
@@ -92,14 +95,19 @@ func (w *history) hosts(machine int) cajun.Option {
 		}))
 }
 
-func (a *actor) OnActivate(ctx context.Context) error { return a.runHooks(ctx, a.history().activators) }
-func (a *actor) OnPassivate(ctx context.Context) error {
-	return a.runHooks(ctx, a.history().passivators)
+func (a *actor) OnActivate(ctx context.Context) error {
+	for _, hook := range a.history().activators {
+		hook(ctx, a)
+	}
+	return nil
 }
 
-func (a *actor) runHooks(ctx context.Context, hooks []func(context.Context, *actor)) error {
-	for _, hook := range hooks {
-		hook(ctx, a)
+// A desk is an actor without a state. Only such an actor may have OnPassivate.
+type desk struct{ *actor }
+
+func (d desk) OnPassivate(ctx context.Context) error {
+	if hook := d.history().passivator; hook != nil {
+		return hook(ctx, d.actor)
 	}
 	return nil
 }

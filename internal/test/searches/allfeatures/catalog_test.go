@@ -46,9 +46,10 @@ type parts struct {
 	options []cajun.Option
 	// kinds change the options of all kinds.
 	kinds []func(*cajun.Kind)
-	// constructors, activators and passivators run in the constructor and in the hooks of each actor.
-	constructors            []func(*actor)
-	activators, passivators []func(context.Context, *actor)
+	// constructors and activators run in the constructor and in OnActivate of each actor. passivator is nil, or OnPassivate of the desks.
+	constructors []func(*actor)
+	activators []func(context.Context, *actor)
+	passivator func(context.Context, *actor) error
 	// steps draw a step for a plan, or return nil if the draft has no room for it. See addStep.
 	steps []func(draft) *step
 	// operations are what clients do. See addOperation.

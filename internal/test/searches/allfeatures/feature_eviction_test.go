@@ -1,6 +1,7 @@
 package allfeatures
 
 import (
+	"maps"
 	"context"
 	"math/rand/v2"
 	"strings"
@@ -39,10 +40,9 @@ func (catalog) Passivation() feature {
 // Eviction gives the nodes a memory that has room for only a few actors.
 func (catalog) Eviction() feature {
 	return feature{25, nil, func(w *history, _ *rand.Rand) {
-		g := &gauge{w: w, actors: map[string]bool{}}
+		g := &gauge{w: w, actors: map[string]context.Context{}}
 		w.options = append(w.options, extend.WithConfig(func(c *engine.Config) error { c.Gauge = g; return nil }))
-		w.constructors = append(w.constructors, func(a *actor) { g.set(a, true) })
-		w.passivators = append(w.passivators, func(_ context.Context, a *actor) { g.set(a, false) })
+		w.constructors = append(w.constructors, g.add)
 		w.inspections = append(w.inspections, func(context.Context) {
 			for i := range w.nodes {
 				var metrics strings.Builder
@@ -61,17 +61,15 @@ func (catalog) Eviction() feature {
 type gauge struct {
 	w      *history
 	mu     sync.Mutex
-	actors map[string]bool
+	// actors has the context of the latest instance of each actor.
+	actors map[string]context.Context
 	cycles uint64
 }
 
-func (g *gauge) set(a *actor, isInMemory bool) {
+func (g *gauge) add(a *actor) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.actors[a.self.Key()] = true
-	if !isInMemory {
-		delete(g.actors, a.self.Key())
-	}
+	g.actors[a.self.Key()] = a.self.Context()
 }
 
 // Read stays below the share of the limit from which a node refuses actors.
@@ -83,6 +81,7 @@ func (g *gauge) Read() memory.Reading {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	g.cycles++
+	maps.DeleteFunc(g.actors, func(_ string, instance context.Context) bool { return instance.Err() != nil })
 	live := int64(min(len(g.actors), 5)) * limit / 8
 	return memory.Reading{GoLimit: limit, Percent: 100, Cycles: g.cycles, Live: live, Heap: live}
 }

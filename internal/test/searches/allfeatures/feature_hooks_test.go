@@ -1,6 +1,7 @@
 package allfeatures
 
 import (
+	"errors"
 	"context"
 	"math/rand/v2"
 	"slices"
@@ -20,11 +21,14 @@ import (
 const (
 	wayHookTell way = "Tell of a hook"
 
-	hooksSend    promise = "fields: the messages of hooks are stored, also after a deletion"
-	hookIsWhole  promise = "fields: the messages of OnActivate and OnPassivate are stored with their changes of the state"
+	hooksSend    promise = "fields: the messages of OnActivate are stored"
+	hookIsWhole  promise = "fields: the calls and the messages of a hook are stored with its change of the state, or none of them"
 	contextEnds  promise = "fields: the context of an instance ends before its node runs the constructor again"
 	contextLasts promise = "fields: each instance has a context of its own"
 )
+
+// hookCell is the cell that hooks change. No handler calls it, because the checks do not know whether a hook has joined a transaction.
+const hookCell = "hooks/cell"
 
 // Hooks lets OnActivate and OnPassivate call cells, send messages, and change the state.
 func (catalog) Hooks() feature {
@@ -35,40 +39,73 @@ func (catalog) Hooks() feature {
 		var budget atomic.Int64
 		budget.Store(150)
 		d := draft{Rand: seed.New(w.seed, r.Uint64()).Rand, w: w, partner: faults.Pick(r, "", w.cells[0], w.cells[2], w.cells[2])}
-		// neighbours has the run of the instance that is next to each hook. If that is stored, no undo has dropped the hook's message.
-		neighbours := map[*run]*moment{}
+		var hooks []*run
 		greeted := map[*run]bool{}
-		hook := func(name string, neighbour func(*actor) *moment) func(context.Context, *actor) {
+		hook := func(name string) func(context.Context, *actor) error {
 			calls := r.IntN(4) > 0
 			sends := r.IntN(4) > 0
-			return func(ctx context.Context, a *actor) {
-				if a.self.Key() != notary && w.isLoaded.Load() && (calls || sends) && budget.Add(-1) > 0 {
-					r := &run{w: w, caller: a.self, actor: a, key: a.self.Key(), isHook: true, plan: d.planOf(drawHook(d, name, calls, sends))}
-					w.locked(func() { neighbours[r] = neighbour(a) })
-					_ = r.execute(ctx) // a hook that fails would fail the calls of its actor
-					w.locked(func() {
-						if a.state.GetLast() != 0 { // the other checks take a cell without a run for a deleted one
-							a.state.Greeting, greeted[r] = int64(r.id), true
-						}
-					})
+			return func(ctx context.Context, a *actor) error {
+				isHelper := a.self.Key() == notary || a.self.Key() == hookCell
+				if isHelper || !w.isLoaded.Load() || !(calls || sends) || budget.Add(-1) <= 0 {
+					return nil
 				}
+
+				r := &run{w: w, caller: a.self, actor: a, key: a.self.Key(), isHook: true, plan: d.planOf(drawHook(d, name, calls, sends))}
+				err := r.execute(ctx)
+				w.locked(func() {
+					hooks = append(hooks, r)
+					if a.state.GetLast() != 0 { // the other checks take a cell without a run for a deleted one
+						a.state.Greeting, greeted[r] = int64(r.id), true
+					}
+				})
+				return err
 			}
 		}
-		w.activators = append(w.activators, hook("OnActivate", func(a *actor) *moment { return &a.first }))
-		w.passivators = append(w.passivators, hook("OnPassivate", func(a *actor) *moment { return &a.latest }))
+		onActivate := hook(activation)
+		w.activators = append(w.activators, func(ctx context.Context, a *actor) { _ = onActivate(ctx, a) }) // it would fail the calls of its actor
+		w.passivator = hook("OnPassivate")
 		w.reasons = append(w.reasons, func(q *request) bool { return says(q.err, "is in a deadlock") })
 		w.store.observers = append(w.store.observers, func(c state.Commit, now moment) { w.checkGreetings(c, now, greeted) })
 		w.checks = append(w.checks, func() {
-			for _, q := range w.requests {
-				if q.way != wayHookTell || q.err != nil || !w.isCalm() {
-					continue
-				}
-				if r := subject[run](&w.trace, int64(*neighbours[q.from])); r != nil && r.stored != 0 {
-					w.expect(hooksSend, q.effect() != nil, "%v has had no effect, beside %v", q, r)
-				}
+			for _, r := range hooks {
+				w.checkHook(r)
 			}
 		})
 	}}
+}
+
+const activation = "OnActivate"
+
+// checkHook compares the effects of a hook with each other.
+func (w *history) checkHook(r *run) {
+	var change, message *request
+	for _, q := range r.requests {
+		switch {
+		case q.err != nil:
+			w.expect(hookIsWhole, q.effect() == nil, "%v has failed, and has an effect", q)
+		case q.way == wayDo:
+			change = q
+		case q.way == wayHookTell:
+			message = q
+		}
+		w.expect(hookIsWhole, r.err == nil || q.effect() == nil, "%v has failed, and %v has an effect", r, q)
+	}
+	if message == nil {
+		return
+	}
+
+	isHandled := message.effect() != nil
+	if change != nil {
+		isChanged := change.effect() != nil
+		mayBeMissing := isChanged && !w.isCalm()
+		w.expect(hookIsWhole, isChanged == isHandled || mayBeMissing, "only one of %v and %v has an effect", change, message)
+	}
+
+	// If the first handler of the instance is stored, no undo has dropped the message.
+	first := subject[run](&w.trace, int64(r.actor.first))
+	if r.plan.steps[0].text == activation && first != nil && first.stored != 0 && w.isCalm() {
+		w.expect(hooksSend, isHandled, "%v has had no effect, beside %v", message, first)
+	}
 }
 
 // checkContexts compares the context of each new instance with that of its predecessor on the same machine.
@@ -117,13 +154,21 @@ func (w *history) checkGreetings(c state.Commit, now moment, greeted map[*run]bo
 
 func drawHook(d draft, name string, calls, sends bool) *step {
 	return &step{text: name, do: func(ctx context.Context, r *run) error {
-		if to := d.cell(); calls && to != r.key && d.IntN(4) > 0 {
-			_ = call(ctx, r, &request{way: faults.Pick(d.Rand, wayGet, wayDo), to: to, plan: d.planOf()})
+		if to := d.cell(); calls && to != r.key && d.IntN(2) > 0 {
+			_ = call(ctx, r, &request{way: wayGet, to: to, plan: d.planOf()})
 		}
-		if !sends || d.IntN(4) == 0 {
-			return nil
+		if calls && d.IntN(4) > 0 {
+			change := d.planOf()
+			change.isQuiet = false
+			_ = call(ctx, r, &request{way: wayDo, to: hookCell, plan: change})
 		}
-		q := &request{way: wayHookTell, to: d.cell(), plan: d.planOf(), mayLack: func() bool { return true }}
-		return send(ctx, r, q, promisesv1cajun.CellPid.Tell)
+		if sends && d.IntN(4) > 0 {
+			q := &request{way: wayHookTell, to: d.cell(), plan: d.planOf(), mayLack: func() bool { return true }}
+			_ = send(ctx, r, q, promisesv1cajun.CellPid.Tell)
+		}
+		if name != activation && d.IntN(4) == 0 {
+			return errors.New("the hook fails as planned")
+		}
+		return nil
 	}}
 }

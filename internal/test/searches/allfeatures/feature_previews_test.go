@@ -61,5 +61,6 @@ func (w *history) checkEffect(q *request, effect *cajun.Effect) {
 			}
 		}
 	}
+	delete(shown, hookCell) // the hook of a first instance is part of the preview
 	w.expect(previewsShowChanges, maps.Equal(shown, want), "%v has made the changes %v, but shows\n%s", q, want, effect.GetText())
 }

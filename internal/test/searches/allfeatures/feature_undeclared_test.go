@@ -44,10 +44,10 @@ func (d undeclaredDesk) Note(ctx context.Context, m *promisesv1.Proof) error {
 	return d.note.Send(ctx, d.pid, m)
 }
 
-// desk returns the Pid with which a run calls a desk. from is nil for a client. Clients and hooks have no transaction, so their calls
+// desk returns the Pid with which a run calls a desk. from is nil for a client. Clients have no transaction, so their calls
 // need the declared level.
 func (w *history) desk(from *run, caller cajun.Caller, key string) promisesv1cajun.Desk {
-	if w.undeclared == nil || from == nil || from.isHook {
+	if w.undeclared == nil || from == nil {
 		return promisesv1cajun.NewDeskPid(caller, key)
 	}
 	d := *w.undeclared

@@ -143,6 +143,9 @@ func (t *trace) end(q *request, reply *promisesv1.Reply, err error) error {
 		q.err = nil
 		q.reply = subject[run](t, keptRun(err))
 	}
+	if q.from != nil && q.from.isHook {
+		q.reply = nil // nobody sees whether the hook has committed, so its call counts as one without an answer
+	}
 	return err
 }
 
