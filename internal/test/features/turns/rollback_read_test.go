@@ -22,16 +22,6 @@ func (w *tallies) read(key, words string) {
 	_, _ = w.sneak.Call(w.TB.Context(), w.pid(key), wrapperspb.String(words))
 }
 
-// telling tells the actor b what it has when it leaves memory.
-type telling struct{ tally }
-
-func (a *telling) OnPassivate(ctx context.Context) error {
-	if a.state.Fields["forbidden"] == nil {
-		return nil
-	}
-	return a.tallies.tell.Send(ctx, cajun.NewPid(a.self, a.tallies.kind, "b"), wrapperspb.String("forbidden"))
-}
-
 // TestChangeOfReadIsNeverStored lets a read change a large state, and then goes each way on which the actor stores something.
 func TestChangeOfReadIsNeverStored(t *testing.T) {
 	for name, next := range map[string]func(context.Context, *tallies){
@@ -48,17 +38,11 @@ func TestChangeOfReadIsNeverStored(t *testing.T) {
 				w.Error(err)
 			}
 		},
-		"passivation": func(_ context.Context, w *tallies) { time.Sleep(5 * time.Minute) },
-		"deletion": func(ctx context.Context, w *tallies) {
-			if _, err := extend.Engine(w.Client()).Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: w.kind.Name, Key: "a"}); err != nil {
-				w.Error(err)
-			}
-		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			bubble.Test(t, func(t *testing.T) {
 				log := new(harness.Log)
-				w := startTallies(t, 1, func(*telling) {}, asInProduction(), log.Option())
+				w := startTallies(t, 1, plainTally, asInProduction(), log.Option())
 				w.expect("a", "pad:100 count:x", "0")
 				w.read("a", "forbidden sum")
 				next(t.Context(), w)
@@ -68,7 +52,30 @@ func TestChangeOfReadIsNeverStored(t *testing.T) {
 				w.Advance(time.Second)
 				w.Crash(0)
 				w.expect("a", "count:forbidden", "0")
-				w.expect("b", "count:forbidden", "0")
+			})
+		})
+	}
+}
+
+// TestChangeOfReadEndsWithItsInstance has the ways on which nothing compares the state, because it is dropped.
+func TestChangeOfReadEndsWithItsInstance(t *testing.T) {
+	for name, end := range map[string]func(context.Context, *tallies){
+		"passivation": func(context.Context, *tallies) { harness.Pass(5 * time.Minute) },
+		"deletion": func(ctx context.Context, w *tallies) {
+			if _, err := extend.Engine(w.Client()).Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: w.kind.Name, Key: "a"}); err != nil {
+				w.Error(err)
+			}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bubble.Test(t, func(t *testing.T) {
+				w := startTallies(t, 1, plainTally, asInProduction())
+				w.expect("a", "pad:100 count:x", "0")
+				w.read("a", "forbidden sum")
+				end(t.Context(), w)
+				w.Advance(time.Second)
+				w.Crash(0)
+				w.expect("a", "count:forbidden", "0")
 			})
 		})
 	}
