@@ -21,7 +21,8 @@ import (
 // A Query is a value: its methods return a modified copy, so you can derive several queries from one. It has one lower and one upper bound,
 // and a later method replaces the bound of an earlier one. Is and Prefix set both, and no later bound passes the limits of the prefix.
 //
-// See docs/queries.md for what a query sees of concurrent changes.
+// A query reads only committed states. So it fails with the code FailedPrecondition if its transaction has changed an actor of its type, and
+// if it is the second query in a function of [Atomically]. See docs/queries.md for that, and for what a query sees of concurrent changes.
 type Query[P, V any] struct {
 	query selection
 	pid   func(key string) P
@@ -70,7 +71,7 @@ func (q Query[P, V]) Descending() Query[P, V] { return Query[P, V]{q.query.desce
 func (q Query[P, V]) Limit(n int) Query[P, V] { return Query[P, V]{q.query.limit(n), q.pid} }
 
 // All returns the selected actors in the order of the index. Actors with equal values are ordered by key. All reads the index in pages, so
-// the result can be large. After an error, the loop ends.
+// the result can be large. In [Atomically], it reads one snapshot, as [StateQuery.States] does. After an error, the loop ends.
 //
 //go:noinline
 func (q Query[P, V]) All(ctx context.Context) iter.Seq2[P, error] {
@@ -192,7 +193,7 @@ func (q StateQuery[P, V, S]) Limit(n int) StateQuery[P, V, S] {
 }
 
 // States returns the selected actors with their states, from one consistent snapshot. It reads the store, and neither calls nor locks an
-// actor. In a handler, it therefore does not see the changes of the current transaction, and the states can change before that commits.
+// actor. In a transaction, the states can therefore change before that commits.
 //
 // The loop must finish within a minute, or it gets an error with the code DeadlineExceeded. After an error, the loop ends.
 //

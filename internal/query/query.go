@@ -47,6 +47,8 @@ type Query struct {
 	descending bool
 	limit      int
 	fail       *rpc.Failure
+	// hasBegun is true for the further pages of a scan. What the scan's own loop changes is later than the query.
+	hasBegun bool
 }
 
 // New returns the query for all actors in an index of their kind whose first fields have the values equal.

@@ -12,6 +12,7 @@ import (
 	"google.golang.org/protobuf/reflect/protoreflect"
 
 	"github.com/cajun-go/cajun/internal/store/stateschema"
+	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/dispatch"
 	"github.com/cajun-go/cajun/state"
@@ -21,37 +22,50 @@ import (
 // end early.
 const firstPage = 64
 
-// All returns the keys of the actors. It reads the entries in pages, so it needs little memory.
+// All returns the keys of the actors. It needs little memory. In a function of Atomically, all are as of one moment.
 func (q Query) All(ctx context.Context) iter.Seq2[string, error] {
 	return func(yield func(string, error) bool) {
 		if q.fail != nil {
 			yield("", q.fail.Err())
 			return
 		}
-		part := q.part()
-		left := q.limit
-		size := firstPage
-		for {
-			if q.limit > 0 {
-				size = min(size, left)
-			}
-			page, err := q.find(ctx, part, size)
-			if err != nil {
-				yield("", err)
-				return
-			}
-			for _, f := range page {
-				if !yield(f.Actor.Key, nil) {
-					return
-				}
-			}
-			left -= len(page)
-			if len(page) < size || left == 0 {
-				return
-			}
-			part = part.Behind(page[len(page)-1].Position())
-			size = min(2*size, maxFound)
+
+		scan := q.scanPages
+		if _, function := actor.Inside(ctx); function != nil {
+			scan = q.readEntries
 		}
+		err := scan(ctx, q.part(), func(e entry) bool { return yield(e.Actor.Key, nil) })
+		if err != nil {
+			yield("", err)
+		}
+	}
+}
+
+// scanPages is readEntries without the states, and without a common moment.
+func (q Query) scanPages(ctx context.Context, part state.Range, yield func(entry) bool) error {
+	left := q.limit
+	size := firstPage
+	for {
+		if q.limit > 0 {
+			size = min(size, left)
+		}
+		page, err := q.find(ctx, part, size)
+		if err != nil {
+			return err
+		}
+		q.hasBegun = true
+
+		for _, f := range page {
+			if !yield(entry{Found: f}) {
+				return nil
+			}
+		}
+		left -= len(page)
+		if len(page) < size || left == 0 {
+			return nil
+		}
+		part = part.Behind(page[len(page)-1].Position())
+		size = min(2*size, maxFound)
 	}
 }
 

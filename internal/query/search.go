@@ -60,8 +60,8 @@ func runSearch(ctx context.Context, q Query, r state.Range, timeout time.Duratio
 	if err != nil {
 		return err
 	}
-	if turn := actor.TurnFrom(ctx); turn != nil {
-		if fail := turn.BeforeQuery(); fail != nil {
+	if !q.hasBegun {
+		if fail := actor.BeginQuery(ctx, q.kind.Name, identity); fail != nil {
 			return fail.Err()
 		}
 	}

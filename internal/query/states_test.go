@@ -146,10 +146,10 @@ func TestStatesInTransaction(t *testing.T) {
 		put(t, c.Node(0), fmt.Sprint(i), &probev1.AuctionState{Price: 1})
 	}
 	err := cajun.Atomically(t.Context(), c.Node(0), func(ctx context.Context) error {
-		_, err := probev1cajun.NewAuctionPid(c.Node(0), "0").Put(ctx, &probev1.PutRequest{State: &probev1.AuctionState{Price: 2}})
 		if got := prices(ctx, probev1cajun.AuctionsByKey(c.Node(0))); len(got) != 300 || got[0] != "0=1" {
 			t.Errorf("got %d states, the first one %s", len(got), got[0])
 		}
+		_, err := probev1cajun.NewAuctionPid(c.Node(0), "0").Put(ctx, &probev1.PutRequest{State: &probev1.AuctionState{Price: 2}})
 		return err
 	})
 	if err != nil {

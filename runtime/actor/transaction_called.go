@@ -203,6 +203,7 @@ func (c *call) writeParts(turn *encodedTurn, e *effects) ([]transaction.Part, *r
 		return nil, fail
 	}
 
+	part.KeepsState = c.keepsState(&turn.Write)
 	if c.isPreview() {
 		part.Preview = c.describeWrite(l, publishes)
 	}

@@ -57,6 +57,8 @@ type Scope struct {
 	// attempts counts the attempts of all calls.
 	attempts uint32
 	closed   bool
+	// hasQueried is true if a function of Atomically has begun its query.
+	hasQueried bool
 	// storer tells whether another node stores the transaction.
 	storer storerChoice
 	// seen is what the handler depends on in an evaluation of a watch. It is nil until there is something.

@@ -172,7 +172,8 @@ func (id ID) Message() *linkv1.Transaction {
 func IDOf(m *linkv1.Transaction) ID { return ID{m.GetSession(), m.GetNumber()} }
 
 func (v Version) message() *linkv1.ActorVersion {
-	m := &linkv1.ActorVersion{Kind: v.Actor.Shard.Kind, Shard: v.Actor.Shard.Number, Key: v.Actor.Key, Version: v.Number, Mark: v.Mark}
+	m := &linkv1.ActorVersion{Kind: v.Actor.Shard.Kind, Shard: v.Actor.Shard.Number, Key: v.Actor.Key, Version: v.Number, Mark: v.Mark,
+		KeepsState: v.KeepsState}
 	if v.Commit != (CommitID{}) {
 		m.CommitId = v.Commit[:]
 	}
@@ -181,7 +182,7 @@ func (v Version) message() *linkv1.ActorVersion {
 
 func versionOf(m *linkv1.ActorVersion) (v Version, err error) {
 	v = Version{Actor: state.Actor{Shard: state.Shard{Kind: m.GetKind(), Number: m.GetShard()}, Key: m.GetKey()},
-		Number: m.GetVersion(), Mark: m.GetMark()}
+		Number: m.GetVersion(), Mark: m.GetMark(), KeepsState: m.GetKeepsState()}
 	if len(m.GetCommitId()) > 0 {
 		v.Commit, err = commitID(m.GetCommitId())
 	}
@@ -240,7 +241,7 @@ func (p *Part) message() *linkv1.TransactionPart {
 
 func partOf(m *linkv1.TransactionPart) (Part, error) {
 	v, err := versionOf(m.GetActor())
-	p := Part{ID: v.Commit, Preview: m.GetShown(), Commit: state.Commit{
+	p := Part{ID: v.Commit, KeepsState: v.KeepsState, Preview: m.GetShown(), Commit: state.Commit{
 		Actor: v.Actor, Version: v.Number, Check: v.Commit == CommitID{}, Fence: state.Fence{Epoch: m.GetEpoch(),
 			Session: m.GetSession()}, Record: m.GetRecord(),
 	}}

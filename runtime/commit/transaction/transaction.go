@@ -75,10 +75,14 @@ type Version struct {
 	// Commit is its ID. It is zero for the stored state itself.
 	Number uint64
 	Commit CommitID
-	// Local and Mark are those of the part with this version.
-	Local any
-	Mark  uint64
+	// Local, Mark and KeepsState are those of the part with this version.
+	Local      any
+	Mark       uint64
+	KeepsState bool
 }
+
+// IsChanged reports whether the actor may have another state than the stored one.
+func (v Version) IsChanged() bool { return v.Commit != CommitID{} && !v.KeepsState }
 
 // Part is the contribution of one actor to a transaction.
 type Part struct {
@@ -92,6 +96,8 @@ type Part struct {
 	// Mark is set together with Local. It identifies the state in the actor's memory, which has no version before it is stored.
 	// A call that comes back to the actor through another node has only the mark.
 	Mark uint64
+	// KeepsState is true if the prepared commit is only that of reads, for example because they renew a ttl.
+	KeepsState bool
 	// Preview describes the changes if the transaction is a preview, and the part writes.
 	Preview *linkv1.ShownPart
 }
@@ -101,5 +107,5 @@ func (p *Part) Writes() bool { return p.ID != CommitID{} }
 
 // version returns the state of the actor after the part.
 func (p *Part) version() Version {
-	return Version{Actor: p.Commit.Actor, Number: p.Commit.Version, Commit: p.ID, Local: p.Local, Mark: p.Mark}
+	return Version{Actor: p.Commit.Actor, Number: p.Commit.Version, Commit: p.ID, Local: p.Local, Mark: p.Mark, KeepsState: p.KeepsState}
 }

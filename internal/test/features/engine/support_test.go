@@ -161,7 +161,16 @@ func (c *counter) OnActivate(ctx context.Context) error {
 	return nil
 }
 
+// beforeChange begins a script of Add that runs before the change of the state.
+const beforeChange = "first "
+
 func (c *counter) Add(ctx context.Context, r *probev1.AddRequest) (*probev1.AddReply, error) {
+	if script, isFirst := strings.CutPrefix(r.GetScript(), beforeChange); isFirst {
+		if err := c.stage.play(ctx, c.self, script); err != nil {
+			return nil, err
+		}
+		r = &probev1.AddRequest{Amount: r.GetAmount()}
+	}
 	c.state.Sum += r.GetAmount()
 	c.state.Runs++
 	for k, v := range r.GetLabels() {

@@ -195,6 +195,12 @@ func TestOwnPanicIsReported(t *testing.T) {
 	})
 }
 
+// addLast is add with a handler that runs b before its change, so that b may query the counters.
+func (s *scene) addLast(ctx context.Context, from cajun.Caller, key string, amount int64, b body) error {
+	_, err := counterFrom(from, key).AddOnce(ctx, &probev1.AddRequest{Amount: amount, Script: beforeChange + s.script(b)})
+	return err
+}
+
 // TestQuerySeesEarlierTurns lets one actor count the bookings with a query, and book a seat if there is none.
 func TestQuerySeesEarlierTurns(t *testing.T) {
 	book := func(s *scene, seat string) body {
@@ -210,7 +216,7 @@ func TestQuerySeesEarlierTurns(t *testing.T) {
 	for _, nodes := range []int{1, 3} {
 		for way, call := range map[string]func(s *scene, transact func(body) error, b body) error{
 			"root": func(s *scene, _ func(body) error, b body) error {
-				return s.add(testContext(s.TB), s.Node(0), "room", 0, b)
+				return s.addLast(testContext(s.TB), s.Node(0), "room", 0, b)
 			},
 			"called without a state": func(s *scene, transact func(body) error, b body) error {
 				return transact(func(ctx context.Context, from cajun.Caller) error {
@@ -248,7 +254,9 @@ func TestQueryOfBusyActor(t *testing.T) {
 			return s.add(ctx, from, fmt.Sprint("seat", booked), 1, nil)
 		}
 		callsRoom := func(change int) body {
-			return func(ctx context.Context, from cajun.Caller) error { return s.add(ctx, from, room, int64(change), book) }
+			return func(ctx context.Context, from cajun.Caller) error {
+				return s.addLast(ctx, from, room, int64(change), book)
+			}
 		}
 		calls := []func() error{func() error { return transact(callsRoom(0)) }}
 		for i := 1; i < callers; i++ {

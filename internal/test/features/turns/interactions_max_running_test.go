@@ -104,7 +104,7 @@ func nestedWork() map[string]func(w *cells, key string) error {
 		},
 		"Atomically": func(w *cells, key string) error {
 			return cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
-				return errors.Join(w.try(ctx, "common", add(1)), errOf(seamsv1cajun.CellsByKey(w.Node(0)).Count(ctx)), w.try(ctx, key, last(key)))
+				return errors.Join(errOf(seamsv1cajun.CellsByKey(w.Node(0)).Count(ctx)), w.try(ctx, "common", add(1)), w.try(ctx, key, call(key+"'", add(1))))
 			})
 		},
 		"messages": func(w *cells, key string) error {

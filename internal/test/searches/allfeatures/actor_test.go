@@ -188,6 +188,7 @@ func (r *run) mark(ctx context.Context) error {
 		return nil
 	}
 	if isCell(r.key) {
+		r.unmarked.last, r.unmarked.secret = r.actor.state.Last, r.actor.state.Secret
 		r.actor.state.Last, r.actor.state.Secret = int64(r.id), int64(r.id)
 	} else if !isRoom(r.key) { // the state of a room has the run already
 		if err := r.prove(ctx); err != nil {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"time"
 
 	"connectrpc.com/connect/v2"
@@ -15,17 +16,20 @@ import (
 const (
 	queriesSeeTurns  promise = "queries: a query in a handler sees the earlier turns of its actor, with their calls"
 	queriesSeeStored promise = "queries: a query sees each stored change, and no other"
+	queriesMissNone  promise = "queries: a query is refused after a call of its transaction has changed an actor of its type"
 )
 
 // A query has the last run of each cell that it has found.
 type query struct {
 	began, ended moment
 	found        map[string]moment
+	// called has the runs that the calls of the handler have added to its transaction before.
+	called []*run
 }
 
 // Queries lets handlers read all cells by an index.
 func (catalog) Queries() feature {
-	return feature{50, []promise{queriesSeeTurns, queriesSeeStored}, func(w *history, _ *rand.Rand) {
+	return feature{50, []promise{queriesSeeTurns, queriesSeeStored, queriesMissNone}, func(w *history, _ *rand.Rand) {
 		queries := map[*run]*query{}
 		w.addStep(3, func(d draft) *step {
 			if !d.changes() {
@@ -35,15 +39,19 @@ func (catalog) Queries() feature {
 				q := &query{found: map[string]moment{}}
 				w.locked(func() { q.began = w.note("query of run", r.id) })
 				for cell, err := range promisesv1cajun.CellsByLast(r.caller).States(ctx) {
-					if err != nil {
+					if connect.CodeOf(err) == connect.CodeFailedPrecondition && strings.Contains(err.Error(), "it would miss") {
+						return nil
+					} else if err != nil {
 						return err
 					}
 					q.found[cell.Pid.Key()] = moment(cell.State.GetLast())
 				}
 				w.locked(func() { q.ended, queries[r] = w.note("the query finds", q.found), q })
+				w.locked(func() { q.called = r.tree(false)[1:] })
 				return nil
 			}
 			return &step{text: "query", rank: -d.IntN(2), do: func(ctx context.Context, r *run) error {
+				defer r.hideMark()()
 				err := read(ctx, r)
 				// A key keeps the error of its handler. Stored work that repeats a call with that key would then fail for good.
 				for d.isKeyed && connect.CodeOf(err) == connect.CodeUnavailable && sleep.For(ctx, 10*time.Millisecond) {
@@ -55,12 +63,25 @@ func (catalog) Queries() feature {
 		w.checks = append(w.checks, func() {
 			for r, q := range queries {
 				w.checkStored(q)
+				missesChange := slices.ContainsFunc(q.called, func(c *run) bool { return c.isMarked && isCell(c.key) })
+				w.expect(queriesMissNone, !missesChange, "query %v of %v was not refused", q.ended, r)
 				if r.transaction != nil && ((r.stored != 0 && isCell(r.key)) || w.isCalm()) {
 					w.checkEarlierTurns(r, queries)
 				}
 			}
 		})
 	}}
+}
+
+// hideMark takes the mark of a cell out of its state until restore is called, as if the handler made that change after its query.
+func (r *run) hideMark() (restore func()) {
+	if !r.isMarked || !isCell(r.key) {
+		return func() {}
+	}
+	s := r.actor.state
+	last, secret := s.Last, s.Secret
+	s.Last, s.Secret = r.unmarked.last, r.unmarked.secret
+	return func() { s.Last, s.Secret = last, secret }
 }
 
 // shows reports whether a query has found a stored change, or what has followed it.

@@ -79,6 +79,8 @@ type run struct {
 	// isMarked is true if the store can recognize the run. stored is then the moment of its commit.
 	isMarked, deletes bool
 	stored            moment
+	// unmarked has the values of a cell that the mark has replaced.
+	unmarked struct{ last, secret int64 }
 	// transaction is set before the checks if the run counts.
 	transaction *transaction
 }
