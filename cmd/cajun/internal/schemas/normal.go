@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/bufbuild/protocompile/ast"
@@ -23,7 +22,6 @@ import (
 //   - Custom options of others, so that a file compiles without the dependencies that declare them. hidden.go keeps their debug_redact.
 //   - What edition 2024 adds to edition 2023, which is the last one that the compiler knows. These additions are about the
 //     visibility of names, their style and the generated API. Both editions encode messages alike.
-//   - The spelling of default values, which differs between compilers.
 
 // isIrrelevant reports whether a field of a descriptor or of its options has no effect on stored data.
 func isIrrelevant(field protoreflect.FieldDescriptor) bool {
@@ -48,9 +46,6 @@ func normalize(file *descriptorpb.FileDescriptorProto) {
 	file.SourceCodeInfo = nil
 
 	eachMessage(file.ProtoReflect(), func(m protoreflect.Message) {
-		if field, ok := m.Interface().(*descriptorpb.FieldDescriptorProto); ok {
-			normalizeDefault(field)
-		}
 		for field, value := range m.Range {
 			isEmpty := (field.Name() == "options" || field.Name() == "features") && !field.IsExtension() && !hasFields(value.Message())
 			if isEmpty || isIrrelevant(field) {
@@ -58,29 +53,6 @@ func normalize(file *descriptorpb.FileDescriptorProto) {
 			}
 		}
 	})
-}
-
-// normalizeDefault gives equal default values of a floating-point field one spelling.
-func normalizeDefault(field *descriptorpb.FieldDescriptorProto) {
-	var bits int
-	switch field.GetType() {
-	case descriptorpb.FieldDescriptorProto_TYPE_FLOAT:
-		bits = 32
-	case descriptorpb.FieldDescriptorProto_TYPE_DOUBLE:
-		bits = 64
-	default:
-		return
-	}
-
-	value, err := strconv.ParseFloat(field.GetDefaultValue(), 64)
-	if err != nil {
-		return // the field has no default
-	}
-	if bits == 32 {
-		value = float64(float32(value))
-	}
-	text := strings.ToLower(strconv.FormatFloat(value, 'g', -1, bits)) // descriptors have inf and nan
-	field.DefaultValue = new(strings.TrimPrefix(text, "+"))
 }
 
 func hasFields(m protoreflect.Message) bool {

@@ -9,14 +9,34 @@ import (
 
 // TestDefaultsAreComparedByValue gives the code the spelling of another compiler.
 func TestDefaultsAreComparedByValue(t *testing.T) {
-	const source = `syntax = "proto2"; message A { optional float b = 1 [default = 0.1]; }`
-	for spelling, want := range map[string]string{"0.10000000149011612": "", "1e-1": "", "0.2": "has an older A.b"} {
+	for _, c := range []struct {
+		kind, declared string
+		same, others   []string
+	}{
+		{"float", "0.1", []string{"0.10000000149011612", "1e-1"}, []string{"0.2"}},
+		{"double", "1e10", []string{"10000000000", "1e+10"}, []string{"10000000001", "inf"}},
+		{"int32", "-0", []string{"0", "-0"}, []string{"1"}},
+		{"uint64", "0xffffffffffffffff", []string{"18446744073709551615"}, []string{"18446744073709551614"}},
+		{"bytes", `"'\xff"`, []string{`'\377`, `\'\xff`, `\047\377`}, []string{`'`}},
+		{"string", `"1"`, []string{"1"}, []string{"01"}},
+		{"Size", "S", []string{"S", "SMALL"}, []string{"LARGE", "GONE"}},
+		{"google.protobuf.FileOptions.OptimizeMode", "SPEED", []string{"SPEED"}, []string{"CODE_SIZE"}},
+	} {
+		source := `syntax = "proto2"; import "google/protobuf/descriptor.proto";
+enum Size { option allow_alias = true; SMALL = 0; S = 0; LARGE = 1; }
+message A { optional ` + c.kind + ` b = 1 [default = ` + c.declared + `]; }`
 		f := generatedFrom(t, source)
-		f.generated.MessageType[0].Field[0].DefaultValue = &spelling
-		normalize(f.generated)
 		link(t, f, source)
-		if got := f.Stale(); got != want {
-			t.Errorf("with %s, Stale returns %q", spelling, got)
+		if stale := f.Stale(); stale != "" {
+			t.Errorf("fresh code with the %s %s %s", c.kind, c.declared, stale)
+		}
+		for want, spellings := range map[string][]string{"": c.same, "has an older A.b": c.others} {
+			for _, spelling := range spellings {
+				f.generated.MessageType[0].Field[0].DefaultValue = &spelling
+				if got := f.Stale(); got != want {
+					t.Errorf("with the %s %s, Stale returns %q", c.kind, spelling, got)
+				}
+			}
 		}
 	}
 }

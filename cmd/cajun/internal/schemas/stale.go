@@ -17,7 +17,11 @@ func (f *File) Stale() string {
 	if f.Source == "" || f.Descriptor == nil || f.generated == nil {
 		return ""
 	}
-	return differences(proto.CloneOf(f.Descriptor), proto.CloneOf(f.generated), f.notInCode)
+
+	now, before := proto.CloneOf(f.Descriptor), proto.CloneOf(f.generated)
+	respellDefaults(now, f.Linked)
+	respellDefaults(before, f.Linked)
+	return differences(now, before, f.notInCode)
 }
 
 // differences returns the result of Stale. It takes both descriptors apart, and does not compare the declarations in leftOut.
