@@ -60,6 +60,11 @@ func (u *user) Leave(ctx context.Context, req *chatv1.LeaveRequest) (*emptypb.Em
 		return &emptypb.Empty{}, nil
 	}
 	delete(u.state.Read, req.GetChannel())
+	if len(u.state.Read) == 0 {
+		if err := u.self.Delete(ctx); err != nil {
+			return nil, err
+		}
+	}
 	return chatv1cajun.NewChannelPid(u.self, req.GetChannel()).Remove(ctx, &chatv1.Member{User: u.self.Key()})
 }
 

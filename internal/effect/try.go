@@ -194,11 +194,11 @@ func (t *trial) note() {
 		if p.Writes() { // at least the reply of a new call
 			t.result.IsReplayed = false
 		}
-		hadRows := len(p.Preview.GetUsedCollections()) > 0
-		if len(p.Preview.GetBefore()) > 0 || hadRows {
+		existed := p.Preview.GetExisted() || len(p.Preview.GetBefore())+len(p.Preview.GetUsedCollections()) > 0
+		if existed {
 			t.result.Existed = append(t.result.Existed, p.Commit.Actor)
 		}
-		if len(p.Preview.GetAfter()) > 0 || (hadRows && !p.Preview.GetIsDeleted()) ||
+		if len(p.Preview.GetAfter()) > 0 || (existed && !p.Preview.GetIsDeleted()) ||
 			slices.ContainsFunc(p.Preview.GetRows(), func(r *linkv1.ShownRow) bool { return r.After != nil }) {
 			t.result.Exists = append(t.result.Exists, p.Commit.Actor)
 		}

@@ -242,19 +242,16 @@ func (d *durable) changesState(w *journal.Write) bool {
 	return !bytes.Equal(d.journal.StateAfter(w), d.journal.Latest())
 }
 
-// keepsValues reports whether the history has old values, a queue has limits of its own, or a process must never run again.
-func (d *durable) keepsValues() bool {
+// exists reports whether the actor exists before the present turn.
+func (d *durable) exists() bool {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return d.journal.Headers().KeepValues() || d.journal.KeepsLimits() || d.journal.KeepsResults()
+	return d.journal.Exists()
 }
 
-// hasState reports whether the actor has a state before the present turn. Collections count as one.
-func (d *durable) hasState() bool {
+// hasData reports whether the actor has something that only a deletion or its ttl removes.
+func (d *durable) hasData() bool {
 	d.participant.Lock()
 	defer d.participant.Unlock()
-	return len(d.base) > 0 || d.journal.Headers().AreLive()
+	return d.journal.HasData()
 }
-
-// hasStoredState reports whether the actor has a state in the store. The state of a new actor in memory does not count.
-func (d *durable) hasStoredState() bool { return len(d.latestState()) > 0 }

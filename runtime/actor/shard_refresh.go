@@ -92,11 +92,11 @@ func (p *shardPass) read(after string) ([]state.Stored, error) {
 
 // check checks a stored actor, and starts to refresh it if necessary. It returns false if the shard is gone.
 func (p *shardPass) check(stored state.Stored) bool {
-	current, hasState, err := p.shard.node.journal.IsCurrent(stored, p.shard.kind.index)
+	current, exists, err := p.shard.node.journal.IsCurrent(stored, p.shard.kind.index)
 	if err == nil && current {
 		current, err = p.isPlanned(stored)
 	}
-	needsVisit := !current || (hasState && (p.activates || p.renews))
+	needsVisit := !current || (exists && (p.activates || p.renews))
 	if err != nil || !needsVisit {
 		p.ended(stored.Key, false, err)
 		return true
@@ -186,8 +186,8 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 		defer a.leaveUnlessUsed()
 	}
 	found := a.durable.latestState()
-	// An actor without a state may have been deleted. Its activation could create it again.
-	if p.activates && a.actor == nil && a.durable.hasState() {
+	// The activation of an actor that does not exist could create it.
+	if p.activates && a.actor == nil && a.durable.exists() {
 		fail = a.activate(nil)
 	} else if d := a.durable; a.actor != nil && d.fit != fits && d.hasProcesses() { // their conditions read the instance
 		fail = a.renew(nil)
@@ -209,7 +209,7 @@ func (p *shardPass) refresh(a *activation, fail *rpc.Failure, end func(stored bo
 	hasHookStored := !bytes.Equal(found, d.journal.Latest())
 	w.Rows = a.shard.kind.collections.PlanWithout(p.drops, d.journal.Headers(), time.Unix(0, a.shard.node.Clock.Now()))
 	d.participant.Unlock()
-	if current && w.Rows == nil && !(p.renews && d.hasState()) {
+	if current && w.Rows == nil && !(p.renews && d.exists()) {
 		end(hasHookStored, nil)
 		return
 	}

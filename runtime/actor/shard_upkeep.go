@@ -174,7 +174,7 @@ func (a *activation) keepUp() {
 		d.expire()
 	default:
 		hasRunJob := d.runJobs(feature.Lazy) // if the agenda is outdated as well, the next search replaces it
-		if !hasRunJob && lifetime == journal.Lives && (d.hasState() || d.keepsValues()) {
+		if !hasRunJob && lifetime == journal.Lives && d.hasData() {
 			// The agenda is outdated, for example because the kind has got a longer ttl.
 			d.participant.Lock()
 			d.journal.ReplaceAgenda()
@@ -196,7 +196,7 @@ func (a *activation) isUsed() bool {
 	return a.head != nil || len(a.streams) > 0
 }
 
-// removeStored removes what the store has about an actor without a state.
+// removeStored removes what the store has about an actor that does not exist.
 func (a *activation) removeStored() {
 	a.shard.node.workers.Yield(a)
 	d := a.durable
@@ -205,7 +205,7 @@ func (a *activation) removeStored() {
 	d.participant.Unlock()
 	if err != nil {
 		a.shard.noteFence(err)
-		a.shard.node.Logger.Debug("an actor without a state cannot be removed from the store; trying again later",
+		a.shard.node.Logger.Debug("a tombstone cannot be removed from the store; trying again later",
 			a.logFields("error", err)...)
 		a.dropMemory()
 	}

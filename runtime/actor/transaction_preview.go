@@ -174,7 +174,8 @@ func (c *call) describeWrite(l *actorLock, publishes bool) *linkv1.ShownPart {
 	} else {
 		d.participant.Lock()
 		defer d.participant.Unlock()
-		w.preview = &linkv1.ShownPart{Before: d.journal.State(), UsedCollections: d.journal.UsedCollections(), BeganNanos: c.began.Std().UnixNano()}
+		w.preview = &linkv1.ShownPart{Before: d.journal.State(), UsedCollections: d.journal.UsedCollections(), BeganNanos: c.began.Std().UnixNano(),
+			Existed: d.journal.Existed()}
 	}
 
 	p := w.preview

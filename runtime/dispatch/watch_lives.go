@@ -75,19 +75,20 @@ func (s seenLives) equals(other seenLives) bool {
 }
 
 // surviving returns the lives that go on in an evaluation. isDeleted is true if a deletion has ended one. Otherwise an actor has only lost its Go
-// fields, or its state has become empty, and nobody knows whether the log was there.
+// fields, and nobody knows whether the log was there.
 func (l Lives) surviving(seen seenLives) (rest Lives, isDeleted bool) {
 	if l == "" || l == seen.keepers {
 		return l, false
 	}
 	births := maps.Collect(l.all)
 	for actor, birth := range births {
-		if now := seen.byActor[actor]; now != nil && now.GetBirth() != birth && now.GetBirth() != journal.UnknownBirth {
+		switch now := seen.byActor[actor]; {
+		case now == nil, now.GetBirth() == birth, now.GetBirth() == journal.UnknownBirth:
+		case now.GetSource() == linkv1.Life_SOURCE_FIELDS: // others may still be deleted
+			delete(births, actor)
+		case journal.IsDeletedBetween(birth, now.GetBirth()):
 			births[actor] = now.GetBirth()
-			if now.GetSource() == linkv1.Life_SOURCE_FIELDS { // others may still be deleted
-				delete(births, actor)
-			}
-			isDeleted = isDeleted || (now.GetSource() != linkv1.Life_SOURCE_FIELDS && journal.IsDeletedBetween(birth, now.GetBirth()))
+			isDeleted = true
 		}
 	}
 	return livesOf(births), isDeleted
@@ -100,7 +101,7 @@ func (r *Reader) noteLives(u *Update) (isAnew bool) {
 	if !isDeleted && rest != r.read.Lives {
 		method := r.read.Method.Path()
 		if r.feed.watches.warned.Allow(method) {
-			r.feed.Logger.Warn("the reader of a log keeps its place, although an actor has lost its Go fields or emptied its state; "+
+			r.feed.Logger.Warn("the reader of a log keeps its place, although an actor has lost its Go fields; "+
 				"if the log was there, the reader may miss entries: keep it in rows", "method", method)
 		}
 	}

@@ -20,7 +20,7 @@ func TestWhichLivesEndALog(t *testing.T) {
 		"one that reads an index":  {fields, transaction.Seen{IsPolled: true}, 0x701, 0x801, false, false},
 		"one that calls v0.4.0":    {fields, transaction.Seen{Stamps: make([]transaction.Stamp, 2)}, 0x701, 0x801, false, false},
 		"the first data":           {state, transaction.Seen{}, journal.NoBirth, 0x801, false, false},
-		"an empty state":           {state, transaction.Seen{}, 0x701, 0x702, true, false},
+		"an empty state of v0.7.0": {state, transaction.Seen{}, 0x701, 0x702, false, false},
 		"the end of its record":    {state, transaction.Seen{}, 0x702, journal.NoBirth, false, false},
 		"a commit of v0.4.0":       {state, transaction.Seen{}, 0x701, journal.UnknownBirth, false, false},
 		"the deletion of old data": {state, transaction.Seen{}, journal.UnknownBirth, 0x801, false, true},

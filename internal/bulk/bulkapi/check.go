@@ -143,7 +143,7 @@ func (c *checker) check(ctx context.Context, of *adminv1.ActorSteps, isFirst boo
 	case p.GetCollection() == 0:
 		err = a.checkState(ctx)
 	default:
-		a.IsNew = len(a.has.State) == 0 && !a.has.Headers.AreLive()
+		a.IsNew = !a.has.Exists
 		err = a.checkRows(ctx)
 	}
 	return a.CheckedActor, err
@@ -189,15 +189,11 @@ func (a *actorCheck) checkState(ctx context.Context) error {
 		a.refuse("%v", err)
 		return nil
 	}
-	exists := len(a.has.State) > 0 || (a.step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE && a.has.Headers.AreLive())
+	exists := a.has.Exists && !p.Completes(a.has.State, a.has.Headers.AreLive(), a.step.GetRows()[0])
 	row, after := a.apply(p, a.has.State, exists, a.step.GetRows()[0])
 	a.Rows = []*adminv1.CheckedRow{row}
 	a.values.Add(int64(len(row.GetValues())))
-	switch {
-	case row.GetOutcome() != statev1.ImportResult_OUTCOME_DONE:
-		return nil
-	case len(after)+len(a.has.State) == 0:
-		row.Outcome = statev1.ImportResult_OUTCOME_UNCHANGED
+	if row.GetOutcome() != statev1.ImportResult_OUTCOME_DONE {
 		return nil
 	}
 	if size, limit := proto.Size(a.step)+len(row.GetValues()), min(journal.MaxTurn, a.node.Calls.MaxMessage); size > limit &&

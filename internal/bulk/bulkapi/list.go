@@ -133,7 +133,7 @@ func (s *Service) describe(ctx context.Context, id state.Actor, stored state.Sna
 		return nil, err
 	}
 	dead, err := journal.CountDeadLetters(ctx, s.node.State, id, stored)
-	out.HasState, out.HasRows, out.HasHistory = len(has.State) > 0, has.Headers.AreLive(), has.Headers.KeepValues()
+	out.HasState, out.HasRows, out.HasHistory = has.Exists, has.Headers.AreLive(), has.Headers.KeepValues()
 	out.Timers, out.Messages, out.Queued = uint64(has.Timers), uint64(has.Messages), has.Queued
 	out.Processes, out.DeadLetters = uint64(has.Processes), uint64(dead)
 	if hold := journal.HoldIn(stored); hold != nil && !hold.GetUnpacking().GetEndsHold() { // otherwise it ends without an operator

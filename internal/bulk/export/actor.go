@@ -53,7 +53,7 @@ func (e *exporter) read(ctx context.Context, from *reading, a Actor, emit func(b
 	}
 	err = emit(len(contents.State), func() error {
 		e.hasActors = true
-		return e.file.Actor(a.ID.Shard.Kind, a.ID.Key, contents.State)
+		return e.file.Actor(a.ID.Shard.Kind, a.ID.Key, contents)
 	})
 	for _, h := range contents.Headers {
 		if err == nil && !h.IsDropped {

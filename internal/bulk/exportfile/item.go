@@ -64,6 +64,8 @@ type Item struct {
 	State      []byte
 	Collection *statev1.ImportedCollection
 	Row        *statev1.ImportedRow
+	// Exists is true if the actor exists, although State is empty.
+	Exists bool
 	// Task is the decoded value of stored work, apart from steps. Stored is its sort in the store.
 	Task   *statev1.StoredTask
 	Stored journal.TaskSort

@@ -72,6 +72,8 @@ type line struct {
 	Value json.RawMessage `json:"value,omitempty"`
 	// Encoded replaces a value that JSON would change.
 	Encoded []byte `json:"base64,omitempty"`
+	// Exists tells an actor with an empty value from one that has only tasks or idempotency keys. Values and collections imply it.
+	Exists bool `json:"exists,omitempty"`
 	// Request and Reply replace the payload in the value. IsGuarded has no meaning, but older files have it.
 	Request   json.RawMessage `json:"request,omitempty"`
 	Reply     json.RawMessage `json:"reply,omitempty"`

@@ -307,7 +307,8 @@ func (r *Reader) readActor(l *line) error {
 		encoded = nil
 	}
 	r.findOldKeys(m)
-	r.give(Item{Sort: Actor, State: encoded})
+	hasFields := bytes.ContainsRune(l.Value, ':') // an edit may have set them all to zero
+	r.give(Item{Sort: Actor, State: encoded, Exists: p.State != nil && len(encoded) == 0 && (l.Exists || hasFields)})
 	return nil
 }
 

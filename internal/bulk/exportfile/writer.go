@@ -118,7 +118,7 @@ func (w *Writer) source(name string) (*source, error) {
 }
 
 // Actor begins an actor. kind is an identity.
-func (w *Writer) Actor(kind, key string, state []byte) (err error) {
+func (w *Writer) Actor(kind, key string, has journal.Contents) (err error) {
 	w.kind, err = w.source(kind)
 	if err != nil {
 		return err
@@ -132,12 +132,13 @@ func (w *Writer) Actor(kind, key string, state []byte) (err error) {
 	w.key = key
 	w.actors++
 	l := &line{Type: actorLine}
-	if d := w.kind.messages[declared.State]; d != nil || len(state) > 0 {
-		l.Value, l.Encoded, err = w.value(l, d, state, "the state")
+	if d := w.kind.messages[declared.State]; d != nil || len(has.State) > 0 {
+		l.Value, l.Encoded, err = w.value(l, d, has.State, "the state")
 		if err != nil {
 			return err
 		}
 	}
+	l.Exists = has.Exists && string(l.Value) == "{}" && !has.Headers.AreLive()
 	return w.add(l)
 }
 

@@ -102,7 +102,7 @@ func (e *exported) read(ctx context.Context, file io.Reader, to *spool.Sorter) e
 		value = binary.AppendUvarint(append(value[:0], byte(item.Sort)), uint64(item.Line))
 		switch item.Sort {
 		case exportfile.Actor:
-			value = append(value, item.State...)
+			value, err = proto.MarshalOptions{}.MarshalAppend(value, &statev1.ImportStep{State: item.State, Exists: item.Exists})
 		case exportfile.Collection:
 			value, err = proto.MarshalOptions{}.MarshalAppend(value, item.Collection)
 		default:
@@ -236,12 +236,12 @@ func (e *exported) addItem(p *planner, a *wholeActor, sort exportfile.Sort, enco
 	case listed:
 		return nil
 	case exportfile.Actor:
-		a.line, a.step.State, a.step.Action = line, bytes.Clone(in.rest), statev1.ImportStep_ACTION_CREATE
+		a.line, a.step.Action = line, statev1.ImportStep_ACTION_CREATE
 		p.preview.Actors++
 		if e.head.Restores != nil {
 			a.step.Action = statev1.ImportStep_ACTION_REPLACE
 		}
-		return nil
+		return proto.UnmarshalOptions{Merge: true}.Unmarshal(in.rest, a.step)
 	case exportfile.Collection:
 		c := new(statev1.ImportedCollection)
 		a.step.Collections = append(a.step.Collections, c)

@@ -97,12 +97,9 @@ func (o *outcome) countDone(a *planned, wasHeld bool, now *adminv1.StoredActor) 
 	}
 }
 
-// bringsData reports whether an actor has a state or rows after a last step.
+// bringsData reports whether an actor exists after a last step.
 func bringsData(step *statev1.ImportStep) bool {
-	if p := step.GetPatch(); p != nil {
-		return p.GetCollection() != 0 || len(step.GetRows()[0].GetValue()) > 0
-	}
-	return len(step.GetState()) > 0 ||
+	return step.GetPatch() != nil || step.GetExists() || len(step.GetState()) > 0 ||
 		slices.ContainsFunc(step.GetCollections(), func(c *statev1.ImportedCollection) bool { return c.GetNumber() < rowspec.HistoryNumber })
 }
 

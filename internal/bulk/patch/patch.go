@@ -90,6 +90,13 @@ func (p *Patch) Values(stored []byte) ([]byte, error) {
 	return encode(p.named(m))
 }
 
+// Completes reports whether a line gives values to an actor that has only rows. That counts as the creation of its state, so that the file
+// with the rows can come first.
+func (p *Patch) Completes(stored []byte, hasRows bool, line *statev1.ImportedRow) bool {
+	hasOnlyRows := hasRows && len(stored) == 0
+	return hasOnlyRows && p.mode != statev1.Patch_MODE_UPDATE && len(line.GetValue()) > 0
+}
+
 // Apply returns a message after the patch, if the outcome is OUTCOME_DONE. stored only counts if the message exists. The error says why
 // the values cannot be written.
 func (p *Patch) Apply(stored []byte, exists bool, row *statev1.ImportedRow) (after []byte, _ statev1.ImportResult_Outcome, _ error) {

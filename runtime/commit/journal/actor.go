@@ -283,7 +283,7 @@ func (a *Actor) CheckSize(t Write) error {
 		}
 	}
 
-	record := proto.Size(a.record(make([]byte, commitIDBytes), t.state, a.life().usedAt(t.state)))
+	record := proto.Size(a.record(make([]byte, commitIDBytes), t.state, a.life(t.state).usedAt()))
 	c := state.Commit{Actor: a.id(), Agenda: new(state.Agenda)}
 	c.PutIndex, c.DeleteIndex = a.index.changes(t.state)
 	size := c.Size() + record
@@ -499,7 +499,7 @@ func (a *Actor) Waiting() int {
 func (a *Actor) MustStoreUse(t Write) bool {
 	a.assertLocked()
 	a.resolve(&t)
-	return t.Cause.rule().renewsTTL && a.shard.TTL > 0 && a.life().hasData(t.state) && a.life().usedAt(t.state) != a.used
+	return t.Cause.rule().renewsTTL && a.shard.TTL > 0 && a.life(t.state).hasData && a.life(t.state).usedAt() != a.used
 }
 
 // Lifetime returns whether the actor is at the end of its lifetime. Call Flush before.
@@ -514,11 +514,11 @@ func (a *Actor) Lifetime() int {
 	if a.used == 0 || (len(a.state) == 0 && a.HasPast()) {
 		return Lives
 	}
-	left, forever := a.life().left(a.state, a.used)
+	left, forever := a.life(a.state).left(a.used)
 	switch {
 	case forever || left > 0:
 		return Lives
-	case a.life().hasData(a.state):
+	case a.life(a.state).hasData:
 		return Expired
 	case a.Headers().Due() != 0, a.remembersUntil() >= a.shard.Journal.clock.Now(): // rows wait for their ttl, or runs count for a rate
 		return Lives

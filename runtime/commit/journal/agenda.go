@@ -132,14 +132,14 @@ func (a *Actor) ownAgenda(encoded []byte, used int64) state.Agenda {
 	}
 	agenda := a.items.agenda()
 	if agenda == (state.Agenda{}) {
-		if life := a.life(); life.hasData(encoded) || a.Headers().Due() == 0 { // otherwise the actor stays until its last row is old
-			agenda.Due = life.due(encoded, used)
-			if until := a.remembersUntil(); until != 0 && !life.hasData(encoded) {
+		if life := a.life(encoded); life.hasData || a.Headers().Due() == 0 { // otherwise the actor stays until its last row is old
+			agenda.Due = life.due(used)
+			if until := a.remembersUntil(); until != 0 && !life.hasData {
 				agenda.Due = max(agenda.Due, upkeepDue(until, 0))
 			}
 		}
 		if due := a.pastDue(); due != 0 && (agenda.Due == 0 || len(encoded) == 0) {
-			agenda.Due = max(agenda.Due, due) // an actor without a state stays until then
+			agenda.Due = max(agenda.Due, due) // an actor that does not exist stays until then
 		} else if due != 0 {
 			agenda.Due = min(agenda.Due, due)
 		}

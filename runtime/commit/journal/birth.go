@@ -17,16 +17,13 @@ const (
 	birthField, birthBytes = 5, 5
 )
 
-// emptyings has the bits of a birth that count how often the actor has become empty without a deletion, or has got data.
-const emptyings = 0xff
-
 // HasData reports whether an actor with this birth has data.
 func HasData(birth uint32) bool { return birth&1 == 1 }
 
-// IsDeletedBetween reports whether an actor was deleted between two births. The store also deletes the record of an actor that stays empty.
-func IsDeletedBetween(before, now uint32) bool { return now == NoBirth || before^now > emptyings }
+// IsDeletedBetween reports whether an actor was deleted between two births.
+func IsDeletedBetween(before, now uint32) bool { return now == NoBirth || before^now > countBits }
 
-// Birth returns a number that stays the same from the actor's first data until it has none any more. It counts the staged turns.
+// Birth returns a number that stays the same while the actor exists. It counts the staged turns.
 func (a *Actor) Birth() uint32 {
 	a.assertLocked()
 	if a.Waiting() > 0 {
@@ -48,19 +45,19 @@ func (a *Actor) birthAfter(s *stage, t Write) uint32 {
 		birth = NoBirth
 	}
 	switch {
-	case t.deletes && len(t.state) == 0:
+	case t.deletes:
 		return NoBirth
-	case HasData(birth) == (len(t.state) > 0):
+	case len(t.state) == 0:
 		return birth
 	case birth != NoBirth:
-		return birth&^emptyings | max((birth+1)&emptyings, UnknownBirth+1)
+		return birth | 1 // see countBits
 	}
 	hash := fnv.New32a()
 	var encoded [8]byte
 	for _, n := range [...]uint64{a.shard.Fence.Epoch, a.number, a.Position(), uint64(s.size.Turns)} {
 		hash.Write(binary.BigEndian.AppendUint64(encoded[:0], n))
 	}
-	return max(hash.Sum32()&^emptyings, emptyings+1) | 1
+	return max(hash.Sum32()&^countBits, countBits+1) | 1
 }
 
 // appendBirth adds a birth to an encoded record. It comes behind the check of the size, because it must not take room from the state.

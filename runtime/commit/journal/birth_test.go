@@ -47,9 +47,9 @@ func TestBirth(t *testing.T) {
 	a.End(prepared[1].ID)
 	before := check("the commit of another node", true, 0)
 
-	for i := range 300 {
+	for i := range 4 {
 		f.must(a.Commit(t.Context(), journal.Delta{State: data.State[:i%2]}))
-		if now := f.load("a").Birth(); journal.IsDeletedBetween(before, now) || journal.HasData(now) != (i%2 == 1) {
+		if now := f.load("a").Birth(); now != before {
 			t.Fatalf("without a deletion, the birth %x has become %x", before, now)
 		}
 	}

@@ -50,7 +50,7 @@ type stateRule uint8
 
 const (
 	keepsState   stateRule = iota // the latest state stays
-	changesState                  // it is stored if the actor has a state or rows
+	changesState                  // it is stored if the actor exists
 	createsActor                  // it is stored
 )
 

@@ -13,39 +13,12 @@ import (
 
 // This file connects the collections of an actor to its turns. See package collection.
 
-// onlyRows is the stored state of an actor with collections whose state message is empty. It is an unknown field with the highest
-// number. So all that look for actors with a state find this one, too: lists, indexes, SQL views and the ttl.
-const onlyRows = "\xf8\xff\xff\xff\x0f\x00"
-
 // collections is the part of an actor that has used a collection. It stays as long as the Actor, because reads of the store must know
 // all turns that are on their way.
 type collections struct {
 	rows *collection.Rows
 	// headers are those after the staged turns, and flushed those of the latest commit.
 	headers, flushed collection.Headers
-}
-
-// bare returns a stored state without onlyRows.
-func bare(encoded []byte) []byte {
-	if string(encoded) == onlyRows {
-		return nil
-	}
-	return encoded
-}
-
-// marked returns the form in which a state is stored together with these changes of rows, which may be nil.
-func (a *Actor) marked(encoded []byte, rows *collection.Changes) []byte {
-	if len(encoded) > 0 {
-		return encoded
-	}
-	hs := a.Headers()
-	if rows != nil {
-		hs = rows.Headers()
-	}
-	if hs.AreLive() {
-		return []byte(onlyRows)
-	}
-	return encoded
 }
 
 // HeadersIn returns the headers of the collections of a stored actor.

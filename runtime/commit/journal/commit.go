@@ -65,8 +65,8 @@ func (a *Actor) encode(s *stage) (state.Commit, []byte, error) {
 	c := state.Commit{Actor: a.id(), Fence: a.shard.Fence, Version: a.version, Statements: s.statements}
 	a.assertFence(&c)
 
-	s.used = a.life().usedAt(s.state)
-	keepsUse := !s.isUse && (a.life().hasData(s.state) || s.onlySweeps())
+	s.used = a.life(s.state).usedAt()
+	keepsUse := !s.isUse && (a.life(s.state).hasData || s.onlySweeps())
 	if keepsUse && a.used != 0 {
 		s.used = a.used
 	}
@@ -288,7 +288,7 @@ var resolvePause = sleep.Backoff{First: 20 * time.Millisecond, Longest: time.Sec
 // changed it. Neither case depends on a clock. The refusal of the write confirms that commit, so no failover can undo it: see state.Store.
 func (a *Actor) findStored(ctx context.Context, ids ...[]byte) (stored []byte, err error) {
 	probe := a.shard.Journal.commitID()
-	used := a.life().usedAt(a.state)
+	used := a.life(a.state).usedAt()
 	record, err := proto.Marshal(withoutState(&statev1.ActorRecord{CommitId: probe, State: a.state,
 		Index: state.EncodeIndex(a.storedIndex()), Used: used, Birth: a.birth, LastNumbers: a.lastNumbers()}, a.apart))
 	if err == nil && a.callers.recorded() > 0 {

@@ -18,6 +18,8 @@ import (
 
 // Contents describes a stored actor.
 type Contents struct {
+	// Exists is true from the first change of the actor until its deletion.
+	Exists bool
 	// State is the encoded state, or nil.
 	State   []byte
 	Headers collection.Headers
@@ -42,10 +44,12 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 	if err != nil {
 		return c, err
 	}
-	c.State, err = StateIn(stored)
+	encoded, err := storedStateIn(stored)
 	if err != nil {
 		return c, err
 	}
+	c.Exists = len(encoded) > 0
+	c.State = bare(encoded)
 	count := func(prefix string) int { return len(rowsWith(stored.Rows, prefix)) }
 	c.Timers, c.Processes, c.IsUnfinished = count(timerRow), count(processRow)+len(packedRows(stored.Rows, processRow)), count(unfinishedRow) > 0
 	c.Messages = count(inboxRow) + count(outboxRow) + count(unfinishedRow)
@@ -62,8 +66,9 @@ func ContentsOf(stored state.Snapshot) (c Contents, err error) {
 		c.QueueMark = markOf(queued.Queues())
 	}
 	isStopped := func(q *Queue) bool { return q.GetPaused() || q.GetHeldNanos() != 0 }
-	c.IsDeletable = c.Queued > 0 || slices.ContainsFunc(queued.Queues(), isStopped) || len(c.State) > 0 || c.Headers.AreLive() || c.Headers.KeepValues() ||
-		queued.KeepsLimits() || slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
+	hasTasks := c.Queued > 0 || slices.ContainsFunc(queued.Queues(), isStopped) ||
+		slices.ContainsFunc(clearedRows(), func(prefix string) bool { return count(prefix) > 0 })
+	c.IsDeletable = c.Exists || hasTasks || hasUnlistedData(c.Headers, &queued)
 	return c, nil
 }
 

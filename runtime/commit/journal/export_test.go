@@ -38,6 +38,9 @@ func (t Delta) Write() Write {
 	return w
 }
 
+// Bare returns the state in its stored form as handlers see it.
+func Bare(stored []byte) []byte { return bare(stored) }
+
 // These methods are those of a Writer.
 func (a *Actor) Remove(ctx context.Context) (bool, error) { return Writer{a}.Remove(ctx) }
 func (a *Actor) Stage(t Delta)                            { Writer{a}.Stage(t.Write()) }

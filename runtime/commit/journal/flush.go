@@ -91,7 +91,7 @@ func BeginFlush(actors []*Actor) (*Flush, error) {
 			alone++
 		}
 		onlySweeps := a.draft != nil && a.staged.onlySweeps()
-		if onlySweeps && !a.life().hasData(a.staged.state) {
+		if onlySweeps && !a.life(a.staged.state).hasData {
 			f.keepsUse = true
 		}
 

@@ -10,11 +10,11 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-// Index returns the index entries of an actor with this key and encoded state. The result depends only on these. It
-// contains no entry twice and at most MaxIndexEntries entries. Nobody modifies it.
+// Index returns the index entries of an actor with this key and stored state, which may be emptyState. The result depends only on
+// these. It contains no entry twice and at most MaxIndexEntries entries. Nobody modifies it.
 type Index func(key string, encoded []byte) []state.IndexEntry
 
-// Directory is the index that lists the actors of a kind. Each actor with a state has one entry without a value.
+// Directory is the index that lists the actors of a kind. Each actor that exists has one entry without a value.
 const Directory = "*"
 
 // MaxIndexEntries is the maximum number of index entries of one actor.
@@ -62,9 +62,8 @@ func (x *indexed) follows(encoded []byte) bool {
 	return len(put)+len(remove)+len(x.unclaimed) == 0
 }
 
-// IsCurrent reports whether a stored actor has exactly the index entries for its stored state. hasState is false for an
-// actor without a state.
-func (j *Journal) IsCurrent(stored state.Stored, by Index) (current, hasState bool, err error) {
+// IsCurrent reports whether a stored actor has exactly the index entries for its stored state. It also reports whether the actor exists.
+func (j *Journal) IsCurrent(stored state.Stored, by Index) (current, exists bool, err error) {
 	record := new(statev1.ActorRecord)
 	if err := proto.Unmarshal(stored.Record, record); err != nil {
 		return false, false, fmt.Errorf("%w: the record cannot be read: %w", ErrCorrupt, err)

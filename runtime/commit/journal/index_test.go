@@ -63,7 +63,7 @@ func TestIndexFollowsState(t *testing.T) {
 			a = b.loadIndexed("a", byContent)
 		}
 	}
-	if err := a.Commit(t.Context(), turn(6, "")); err != nil {
+	if err := a.Commit(t.Context(), journal.Delta{Deletes: true}); err != nil {
 		t.Fatal(err)
 	}
 	b.wantIndex("content")

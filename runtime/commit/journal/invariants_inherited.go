@@ -112,16 +112,6 @@ func (a *Actor) IsClear() bool {
 	return a.items.IsClear()
 }
 
-func (a *Actor) KeepsLimits() bool {
-	a.assertLocked()
-	return a.items.KeepsLimits()
-}
-
-func (a *Actor) KeepsResults() bool {
-	a.assertLocked()
-	return a.items.KeepsResults()
-}
-
 func (a *Actor) Results() iter.Seq2[string, *statev1.StoredTask] {
 	a.assertLocked()
 	return a.items.Results()

@@ -57,7 +57,7 @@ func TestLifetimeWithoutState(t *testing.T) {
 			t.Error("an actor with a state ends")
 		}
 		task := &statev1.StoredTask{Message: &statev1.Message{Method: "M"}, DueNanos: 1}
-		b.commit(a, journal.Delta{Changes: []journal.Change{journal.PutTimer("t", task), journal.PutInbox(1, task)}})
+		b.commit(a, journal.Delta{Deletes: true, Changes: []journal.Change{journal.PutTimer("t", task), journal.PutInbox(1, task)}})
 		time.Sleep(100 * journal.Retention)
 		if a.Lifetime() != journal.Lives || journal.IsUpkeep(b.due("a")) {
 			t.Error("an actor with a timer and a message ends")
@@ -108,7 +108,7 @@ func TestRemoveWithFaults(t *testing.T) {
 					b := newFixture(t)
 					a := b.load("a", mine)
 					b.commit(a, turn(1, "x"))
-					b.commit(a, journal.Delta{})
+					b.commit(a, journal.Delta{Deletes: true})
 					for removed := false; !removed; {
 						time.Sleep(journal.Retention + 2*time.Hour)
 						b.store.Flush()

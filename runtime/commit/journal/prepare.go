@@ -191,7 +191,7 @@ func (a *Actor) End(id []byte) bool {
 		if of := a.collections; of != nil {
 			of.rows.Stored(of.rows.Added(), id)
 		}
-		a.staged.used = a.life().usedAt(a.staged.state)
+		a.staged.used = a.life(a.staged.state).usedAt()
 		agenda := a.agenda(a.staged.state, a.staged.used)
 		a.applied(state.Commit{Agenda: &agenda})
 		a.position++

@@ -26,8 +26,8 @@ func (p *processes) Results() iter.Seq2[string, *statev1.StoredTask] {
 	return maps.All(p.steps[ResultsNumber])
 }
 
-// KeepsResults reports whether a result has to last like a state.
-func (p *processes) KeepsResults() bool {
+// keepsResults reports whether a result has to last like a state.
+func (p *processes) keepsResults() bool {
 	for _, row := range p.steps[ResultsNumber] {
 		if row.GetResult().GetKeepsActor() {
 			return true

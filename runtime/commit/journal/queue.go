@@ -272,8 +272,8 @@ func HasOwnLimits(row *statev1.Queue) bool {
 	return row.GetOwnLimits().GetAtOnce() > 0 || row.GetOwnLimits().GetRateCount() > 0
 }
 
-// KeepsLimits reports whether a queue of the actor has limits that a handler has set.
-func (qs *queues) KeepsLimits() bool {
+// keepsLimits reports whether a queue of the actor has limits that a handler has set.
+func (qs *queues) keepsLimits() bool {
 	return slices.ContainsFunc(qs.byMethod, func(q *Queue) bool { return HasOwnLimits(q.Queue) })
 }
 

@@ -78,7 +78,7 @@ func (s *stage) adds(t Write) bool {
 	return !slices.Contains(s.callers, t.Call.Session)
 }
 
-// onlySweeps reports whether the step of a sweep is the only turn. It does not keep an actor without a state for another Retention,
+// onlySweeps reports whether the step of a sweep is the only turn. It does not keep a tombstone for another Retention,
 // because replies may be personal data.
 func (s *stage) onlySweeps() bool { return s.sweep != nil && s.size.Turns == 1 }
 

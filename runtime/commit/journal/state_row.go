@@ -79,9 +79,15 @@ func stateOf(r *statev1.ActorRecord, rows []state.Row) []byte {
 
 // StateIn returns the encoded state of a stored actor. Of its rows, it needs only StateRow.
 func StateIn(stored state.Snapshot) ([]byte, error) {
+	encoded, err := storedStateIn(stored)
+	return bare(encoded), err
+}
+
+// storedStateIn is StateIn in the form in which it is stored.
+func storedStateIn(stored state.Snapshot) ([]byte, error) {
 	record := new(statev1.ActorRecord)
 	if err := proto.Unmarshal(stored.Record, record); err != nil {
 		return nil, fmt.Errorf("%w: the record cannot be read: %w", ErrCorrupt, err)
 	}
-	return bare(stateOf(record, stored.Rows)), nil
+	return stateOf(record, stored.Rows), nil
 }

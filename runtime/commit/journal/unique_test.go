@@ -20,9 +20,9 @@ import (
 	"github.com/cajun-go/cajun/state/statetest"
 )
 
-// byName is a unique index over the whole state.
+// byName is a unique index over the whole state. An empty one is exempt, like an empty field.
 func byName(_ string, encoded []byte) []state.IndexEntry {
-	if len(encoded) == 0 {
+	if len(journal.Bare(encoded)) == 0 {
 		return nil
 	}
 	return []state.IndexEntry{{Index: state.UniqueMark + "name", Value: string(encoded)}}

@@ -24,6 +24,19 @@ import (
 //	up to v0.6.0      processes without a log                     script.Convert, because only their code can order their steps
 //	up to v0.6.0      a request's hash without its digest         matchesHash
 //	up to v0.7.0      a timer's pause as its retry time           UpgradeTimer, and back by InFormatOf
+//	up to v0.7.0      no state for an actor that was empty        nothing until its next change, see hasUnlistedData and countBits
+
+// hasUnlistedData reports whether an actor without a stored state has data all the same. Such an actor does not exist for queries, but
+// its removal would lose old values of its history, the limits of a queue, or the proof that a process has run.
+//
+// Nodes of v0.7.0 read emptyState, so it needs no cluster version. But they write it only for an actor with rows.
+func hasUnlistedData(headers collection.Headers, it *items) bool {
+	return headers.KeepValues() || it.keepsLimits() || it.keepsResults()
+}
+
+// countBits are the bits of a birth in which releases up to v0.7.0 count how often the actor has become empty or got data. They are even
+// while it is empty. Clients keep births, so two that differ only in these bits are the same.
+const countBits = 0xff
 
 // matchesHash reports whether req has a hash that was stored without a digest, under one of the names of its method. If the node that stored
 // it did not know a field of the request, it has sorted the fields.

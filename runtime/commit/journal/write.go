@@ -27,8 +27,8 @@ type Write struct {
 	IsWriteBehind bool
 	// IsRecorded is true when the history has seen the write.
 	IsRecorded bool
-	// hasState is true after SetState, deletes and clears are set by DeleteActor, and replaces by ReplaceActor.
-	hasState, deletes, clears, replaces bool
+	// hasState is true after SetState, creates is set by CreateActor, deletes and clears by DeleteActor, and replaces by ReplaceActor.
+	hasState, creates, deletes, clears, replaces bool
 	// outgrows is the result of outgrowsRecord. It is kept, so that a prepared turn has the same commit after each Restore.
 	outgrows bool
 	// state is the argument of SetState. Within this package, it is the state to store after Actor.resolve.
@@ -77,6 +77,10 @@ func (w *Write) SetState(encoded []byte) {
 	w.state = encoded
 	w.hasState = true
 }
+
+// CreateActor makes the actor exist after the write, even if its state is empty. It is for changes that the stored state does not show, such
+// as one from the constructor's default to zero.
+func (w *Write) CreateActor() { w.creates = true }
 
 // DeleteActor makes the write store no state, and end the actor's Birth. If clears is true, it also removes the timers, dead letters
 // and processes, before Changes are applied. Messages stay.
@@ -133,7 +137,7 @@ func (a *Actor) StateAfter(w *Write) []byte {
 	}
 	latest := a.Latest()
 	switch rule := w.Cause.rule().state; {
-	case !w.hasState, rule == keepsState, rule == changesState && len(latest) == 0 && !a.Headers().AreLive():
+	case !w.hasState, rule == keepsState, rule == changesState && !a.Exists():
 		return latest
 	}
 	return bare(w.state)
@@ -142,18 +146,23 @@ func (a *Actor) StateAfter(w *Write) []byte {
 // Latest returns the encoded state after all writes, including the prepared ones. The caller must not modify it.
 func (a *Actor) Latest() []byte {
 	a.assertLocked()
+	return bare(a.latestStored())
+}
+
+// latestStored is Latest in the form in which it is stored.
+func (a *Actor) latestStored() []byte {
 	switch {
 	case a.draft != nil && len(a.prepared.steps) > 0:
-		return bare(a.prepared.stage.state)
+		return a.prepared.stage.state
 	case a.Waiting() > 0:
-		return bare(a.staged.state)
+		return a.staged.state
 	}
-	return a.State()
+	return a.state
 }
 
 // resolve gives a copy of a write the state to store.
 func (a *Actor) resolve(w *Write) {
-	w.state = a.marked(a.StateAfter(w), w.Rows)
+	w.state = a.storedAfter(w)
 	w.outgrows = a.outgrowsRecord(w)
 	w.UseReserve = w.UseReserve || w.Cause.rule().usesReserve
 }

@@ -74,7 +74,7 @@ func (r *Recorder) recordDeletion(a feature.Actor, w *journal.Write) {
 	switch headers := j.Headers(); {
 	case !r.IsOn(): // an earlier program may have kept one
 		w.Rows = w.Rows.WithoutHistory(headers)
-	case len(j.Latest()) > 0 || w.Clears() || headers.AreLive() || headers.KeepValues():
+	case j.HasData() || w.Clears():
 		entry := &historyv1.Entry{Method: byTTL}
 		if w.Author != nil {
 			entry = w.Author.Entry()

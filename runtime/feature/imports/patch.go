@@ -46,8 +46,9 @@ func (m Import) patchState(step *statev1.ImportStep, w *journal.Write) (*statev1
 	if err != nil {
 		return nil, invalid("%v", err)
 	}
-	stored := m.Journal().Latest()
-	exists := len(stored) > 0 || (step.GetPatch().GetMode() == statev1.Patch_MODE_UPDATE && m.Journal().Headers().AreLive())
+	j := m.Journal()
+	stored := j.Latest()
+	exists := j.Exists() && !p.Completes(stored, j.Headers().AreLive(), step.GetRows()[0])
 	after, outcome, err := p.Apply(stored, exists, step.GetRows()[0])
 	if err == nil {
 		after, err = m.canonicalState(after)
@@ -55,11 +56,10 @@ func (m Import) patchState(step *statev1.ImportStep, w *journal.Write) (*statev1
 	switch {
 	case err != nil:
 		return nil, invalid("%v", err)
-	case outcome == Done && len(after)+len(stored) == 0:
-		return Result(Unchanged), nil
 	case outcome == Done:
 		w.Cause = journal.ByPatch
 		w.SetState(after)
+		w.CreateActor()
 	}
 	return Result(outcome), nil
 }

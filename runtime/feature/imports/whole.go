@@ -23,8 +23,7 @@ import (
 // HasData reports whether the import of a whole actor would overwrite anything.
 func HasData(j *journal.Actor) bool {
 	have := j.Counts()
-	hs := j.Headers()
-	return len(j.Latest()) > 0 || hs.AreLive() || hs.KeepValues() || have.Outbox+have.Inbox > 0 || !j.IsClear() || j.KeepsLimits() ||
+	return j.HasData() || have.Outbox+have.Inbox > 0 || !j.IsClear() ||
 		slices.ContainsFunc(j.Queues(), func(q *journal.Queue) bool { return !q.IsAtRest() })
 }
 
@@ -64,6 +63,9 @@ func (m Import) Replace(step *statev1.ImportStep, w *journal.Write) (*statev1.Im
 	w.Cause = journal.ByRestore
 	w.ReplaceActor()
 	w.SetState(encoded)
+	if step.GetExists() {
+		w.CreateActor()
+	}
 	w.Change(journal.PutHold(hold))
 	return &statev1.ImportResult{Outcome: Done, IsHeld: s.HasWork()}, nil
 }

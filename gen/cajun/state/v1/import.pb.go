@@ -246,7 +246,9 @@ type ImportStep struct {
 	// the actor to be closed, because it could have met replaced ones otherwise.
 	NeedsClosed bool `protobuf:"varint,8,opt,name=needs_closed,json=needsClosed,proto3" json:"needs_closed,omitempty"`
 	// With needs_closed, the step is also refused if the actor has no hold, because somebody has released it.
-	NeedsHold     bool `protobuf:"varint,9,opt,name=needs_hold,json=needsHold,proto3" json:"needs_hold,omitempty"`
+	NeedsHold bool `protobuf:"varint,9,opt,name=needs_hold,json=needsHold,proto3" json:"needs_hold,omitempty"`
+	// ACTION_CREATE and ACTION_REPLACE: the actor exists, even if its state is empty. Otherwise it may have only tasks and idempotency keys.
+	Exists        bool `protobuf:"varint,10,opt,name=exists,proto3" json:"exists,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -340,6 +342,13 @@ func (x *ImportStep) GetNeedsClosed() bool {
 func (x *ImportStep) GetNeedsHold() bool {
 	if x != nil {
 		return x.NeedsHold
+	}
+	return false
+}
+
+func (x *ImportStep) GetExists() bool {
+	if x != nil {
+		return x.Exists
 	}
 	return false
 }
@@ -653,7 +662,7 @@ var File_cajun_state_v1_import_proto protoreflect.FileDescriptor
 
 const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\n" +
-	"\x1bcajun/state/v1/import.proto\x12\x0ecajun.state.v1\"\xa5\x04\n" +
+	"\x1bcajun/state/v1/import.proto\x12\x0ecajun.state.v1\"\xbd\x04\n" +
 	"\n" +
 	"ImportStep\x129\n" +
 	"\x06action\x18\x01 \x01(\x0e2!.cajun.state.v1.ImportStep.ActionR\x06action\x12\x10\n" +
@@ -665,7 +674,9 @@ const file_cajun_state_v1_import_proto_rawDesc = "" +
 	"\x05patch\x18\a \x01(\v2\x15.cajun.state.v1.PatchR\x05patch\x12!\n" +
 	"\fneeds_closed\x18\b \x01(\bR\vneedsClosed\x12\x1d\n" +
 	"\n" +
-	"needs_hold\x18\t \x01(\bR\tneedsHold\"\xb5\x01\n" +
+	"needs_hold\x18\t \x01(\bR\tneedsHold\x12\x16\n" +
+	"\x06exists\x18\n" +
+	" \x01(\bR\x06exists\"\xb5\x01\n" +
 	"\x06Action\x12\x16\n" +
 	"\x12ACTION_UNSPECIFIED\x10\x00\x12\x10\n" +
 	"\fACTION_STAGE\x10\x01\x12\x11\n" +

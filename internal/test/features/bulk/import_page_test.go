@@ -148,8 +148,8 @@ func TestImportPage(t *testing.T) {
 	c.wantCents("initrode/1", 12)
 	c.wantCents("initech/1", 0)
 	c.write("zero.csv", "key,cents\nzero/1,0\n")
-	if got := c.shell("cajun import Invoice zero.csv --preview -o json"); !regexp.MustCompile(`"unchanged": *1\b`).MatchString(got) {
-		t.Error("a line with only zero values is not counted as unchanged")
+	if got := c.shell("cajun import Invoice zero.csv --preview -o json"); !regexp.MustCompile(`"created": *1\b`).MatchString(got) {
+		t.Error("a line with only zero values creates no actor")
 	}
 	if got := c.shell("cajun export Invoice/acme/8"); strings.Contains(got, "Main Street") {
 		t.Error("the address is not erased")

@@ -84,14 +84,14 @@ func TestAuditOfDeletion(t *testing.T) {
 	})
 }
 
-// TestAuditOfDefaultValues checks actors whose state has only default values again. They are not listed, but nobody has deleted them.
+// TestAuditOfDefaultValues checks actors whose state has only default values again. Nobody has deleted them.
 func TestAuditOfDefaultValues(t *testing.T) {
 	withAccounts(t, 1, func(w *accounts) {
 		w.change("a", cents(1))
 		w.change("a", w.Do(func(_ context.Context, a *auditlog.Actor) error { a.Cents = 0; return nil }))
 		w.Advance(5 * day)
 		w.want(accountKind, "a", "1 ann Change; cents: 0 → 1", "2 ann Change; cents: 1 → 0")
-		if keys := w.listed(); len(keys) > 0 || !w.delete(accountKind, "a", "bob") {
+		if keys := w.listed(); len(keys) != 1 || !w.delete(accountKind, "a", "bob") {
 			w.Errorf("the accounts are %v, or the deletion finds nothing", keys)
 		}
 		w.want(accountKind, "a", "3 operator:bob (delete) deletes")

@@ -163,8 +163,8 @@ func TestEmptyStateRestartsNoLog(t *testing.T) {
 			w.write("log", state)
 			r.gets()
 		}
-		if warnings := linesWith(&log, "may miss entries"); len(warnings) != 1 {
-			t.Errorf("%d warnings, want one", len(warnings))
+		if warnings := linesWith(&log, "may miss entries"); len(warnings) != 0 {
+			t.Errorf("%d warnings, want none", len(warnings))
 		}
 		w.run("log", w.with(deleteRoom))
 		r.gets("anew", "1")
