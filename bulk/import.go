@@ -18,7 +18,7 @@ type Options struct {
 	Actor string
 	// Rows is the collection that gets the lines, and Call the method. Without both, the lines are states.
 	Rows, Call string
-	// Table says how such a file is read.
+	// Table says how such a file is read. Its Encoding applies to an export, too.
 	Table Table
 
 	// Replace overwrites what exists. With an export, it also deletes the actors of its home or actor type that are not in the file.

@@ -90,6 +90,8 @@ var ErrNoKind = errors.New("the cluster lacks the kind")
 
 // Options configures a Reader.
 type Options struct {
+	// Invalid is the reason for refusing a line that is not valid UTF-8. It may be empty.
+	Invalid string
 	// Target returns the kind with a full name or an alias. The Reader asks once for each name. The error wraps ErrNoKind if there is none.
 	Target func(kind string) (Target, error)
 	// Cluster is the ID of the cluster that gets the file. It may be empty.

@@ -25,9 +25,9 @@ const (
 	byteOrderMark = "\xef\xbb\xbf"
 )
 
-// Detect reports whether a file with these first bytes is from "cajun export" or from "cajun home export".
+// Detect reports whether a file whose text begins with these bytes is from "cajun export" or from "cajun home export".
 func Detect(first []byte) bool {
-	first, _, _ = bytes.Cut(bytes.TrimPrefix(first, []byte(byteOrderMark)), []byte("\n"))
+	first, _, _ = bytes.Cut(bytes.TrimLeft(first, byteOrderMark), []byte("\n"))
 	return isOld(first) || regexp.MustCompile(`^\s*\{.*"format"\s*:\s*"`+formatName+`"`).Match(first)
 }
 
@@ -40,8 +40,8 @@ type Reader struct {
 	err                   error
 
 	header Header
-	// cluster is Options.Cluster.
-	cluster string
+	// cluster is Options.Cluster, and invalid is Options.Invalid.
+	cluster, invalid string
 	// selection is that of the file in the target. as is nil unless its keys change.
 	selection *adminv1.Selection
 	as        *renaming
@@ -78,7 +78,7 @@ type actor struct {
 
 // NewReader reads the header of a file.
 func NewReader(in io.Reader, o Options) (*Reader, error) {
-	r := &Reader{in: bufio.NewScanner(in), cluster: o.Cluster, passed: make(map[string]bool),
+	r := &Reader{in: bufio.NewScanner(in), cluster: o.Cluster, invalid: cmp.Or(o.Invalid, "it is not UTF-8"), passed: make(map[string]bool),
 		kinds: kinds{o.Target, make(map[string]*source), make(map[string]*target), make(map[string]*pair)}}
 	r.in.Buffer(make([]byte, 64<<10), MaxLine+1)
 	text, err := r.nextLine()
@@ -182,7 +182,7 @@ func (r *Reader) inLine(err error) error { return fmt.Errorf("line %d: %w", r.nu
 // nextLine returns the next line that is not empty, or io.EOF.
 func (r *Reader) nextLine() ([]byte, error) {
 	for r.isUnread || r.in.Scan() {
-		text := bytes.TrimSpace(bytes.TrimPrefix(r.in.Bytes(), []byte(byteOrderMark)))
+		text := bytes.TrimSpace(bytes.TrimLeft(r.in.Bytes(), byteOrderMark))
 		if r.isUnread {
 			r.isUnread = false
 			return text, nil
@@ -193,7 +193,7 @@ func (r *Reader) nextLine() ([]byte, error) {
 		}
 		r.lines++
 		if !utf8.Valid(text) {
-			return nil, errors.New("it is not UTF-8")
+			return nil, errors.New(r.invalid)
 		}
 		return text, nil
 	}

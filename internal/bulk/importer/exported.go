@@ -45,18 +45,42 @@ type exported struct {
 	due                 operator.Due
 }
 
-func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader, error) {
-	in := bufio.NewReaderSize(file, 64<<10)
-	first, err := in.Peek(exportfile.DetectBytes)
+// isExport reports whether the file in this encoding is an export. It takes nothing from in, which was made by newPeeker.
+func isExport(in *bufio.Reader, encoding string) (bool, error) {
+	start, err := in.Peek(in.Size())
 	if err != nil && !errors.Is(err, io.EOF) {
+		return false, err
+	}
+	text, err := tablefile.Decode(bytes.NewReader(start), encoding)
+	if err != nil {
+		return false, err
+	}
+	first, err := io.ReadAll(text)
+	return exportfile.Detect(first), err
+}
+
+// newPeeker returns a reader with room for the text that exportfile.Detect needs, even in UTF-16.
+func newPeeker(file io.Reader) *bufio.Reader {
+	return bufio.NewReaderSize(file, 2*exportfile.DetectBytes)
+}
+
+func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader, error) {
+	in := newPeeker(file)
+	if is, err := isExport(in, e.options.Table.Encoding); err != nil {
 		return nil, err
-	} else if tablefile.IsPacked(first) {
-		return nil, errors.New("the file is compressed, or another binary file: unpack it first")
-	} else if !exportfile.Detect(first) {
+	} else if !is {
 		return nil, errors.New("the file is not from cajun export: for CSV and JSON Lines of other systems, name the kind before the file")
 	}
+	text, err := tablefile.Decode(in, e.options.Table.Encoding)
+	if err != nil {
+		return nil, err
+	}
+	if text.IsConverted {
+		e.head.Preview.note("The export is not UTF-8 any more. Check that the program that has converted it has kept the characters beyond ASCII.")
+	}
+
 	e.kinds = make(map[string]*kind)
-	o := exportfile.Options{As: e.options.As, Cluster: e.cluster, Target: func(name string) (exportfile.Target, error) {
+	o := exportfile.Options{As: e.options.As, Cluster: e.cluster, Invalid: text.Invalid, Target: func(name string) (exportfile.Target, error) {
 		k, err := e.kind(ctx, name)
 		switch {
 		case connect.CodeOf(err) == connect.CodeNotFound:
@@ -70,7 +94,7 @@ func (e *exported) open(ctx context.Context, file io.Reader) (*exportfile.Reader
 		e.kinds[k.Identity] = k
 		return k.Target, nil
 	}}
-	r, err := exportfile.NewReader(in, o)
+	r, err := exportfile.NewReader(text, o)
 	if err == nil && r.Header().HasHidden && !e.options.Hidden {
 		err = errors.New("the file has the fields with debug_redact: add --hidden")
 	}

@@ -14,7 +14,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strings"
 	"time"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -59,6 +58,7 @@ type Options struct {
 }
 
 func (o Options) check() error {
+	o.Table.Encoding = "" // it is for exports, too
 	switch {
 	case o.Kind == "" && (o.Update || o.Rows+o.Call+o.Actor != "" || !o.Table.IsZero()):
 		return errors.New("these flags are for CSV and JSON Lines of other systems: name the kind before such a file")
@@ -95,6 +95,8 @@ var (
 	ErrRefused = errors.New("nothing was written, because the import is refused")
 	// ErrIncomplete means that an import has come to its end, but lines may be missing in the database. Result.Problems may be empty.
 	ErrIncomplete = errors.New("the import is incomplete")
+	// errOtherFlags says itself what was written. Check adds that to its other errors.
+	errOtherFlags = errors.New("nothing was written now, because an import of this file with other flags was interrupted")
 )
 
 // Import is a checked file. Call Close at the end. It is not for concurrent use.
@@ -155,7 +157,7 @@ func Check(ctx context.Context, service Service, file io.Reader, o Options) (_ *
 	defer func() {
 		if err == nil {
 			return
-		} else if !strings.Contains(err.Error(), "nothing was ") {
+		} else if !errors.Is(err, errOtherFlags) {
 			err = fmt.Errorf("nothing was written: %w", err)
 		}
 		err = errors.Join(err, m.Close())

@@ -28,9 +28,9 @@ func (m *Import) resume() (bool, error) {
 	case earlier.isComplete:
 		return false, m.follow(earlier)
 	case earlier.isRecent() && !m.head.matches(earlier.head):
-		return false, fmt.Errorf("nothing was written now, because an import of this file with other flags was interrupted %s. Run it with its "+
+		return false, fmt.Errorf("%w %s. Run it with its "+
 			"flags to go on, also after a deployment. A further --skip-line also needs exactly these flags.%s To write or call each "+
-			"line once more instead, %s", earlier.origin(), m.aboutFlags(earlier.head), m.wayAnew(earlier.head))
+			"line once more instead, %s", errOtherFlags, earlier.origin(), m.aboutFlags(earlier.head), m.wayAnew(earlier.head))
 	case earlier.isRecent():
 		for _, line := range m.head.Skipped {
 			if !slices.Contains(earlier.head.Skipped, line) {

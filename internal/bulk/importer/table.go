@@ -1,7 +1,6 @@
 package importer
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
 	"context"
@@ -17,7 +16,6 @@ import (
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
-	"github.com/cajun-go/cajun/internal/bulk/exportfile"
 	"github.com/cajun-go/cajun/internal/bulk/spool"
 	"github.com/cajun-go/cajun/internal/bulk/tablefile"
 	"github.com/cajun-go/cajun/internal/spec/column"
@@ -110,10 +108,11 @@ func (t *table) read(ctx context.Context, file io.Reader, to *spool.Sorter) erro
 	if err := t.findTarget(); err != nil {
 		return err
 	}
-	in := bufio.NewReaderSize(file, exportfile.DetectBytes)
-	if first, err := in.Peek(exportfile.DetectBytes); err != nil && !errors.Is(err, io.EOF) {
+	in := newPeeker(file)
+	is, err := isExport(in, t.options.Table.Encoding)
+	if err != nil && !errors.Is(err, tablefile.ErrPacked) { // Open makes a refusal of that
 		return err
-	} else if exportfile.Detect(first) {
+	} else if is {
 		return errors.New("the file is an export, which names its own kinds: import it without a kind")
 	}
 	r, err := tablefile.Open(in, t.target, t.options.Table)

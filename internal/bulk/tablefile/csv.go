@@ -176,6 +176,12 @@ func (r *Reader) checkIsData(line int, isFirst bool) *Error {
 	c := r.csv
 	at := 0
 	c.total = nil
+	mayBeHeader := c.isMarked || (c.named > 1 && !r.options.Exact)
+	if mayBeHeader && slices.EqualFunc(c.cells[:c.named], c.layout.columns[:c.named], cell.isNameOf) {
+		return fault(line, "the line repeats the header: remove it, or add --skip-line %d", line)
+	} else if mayBeHeader && c.hasAllNames() {
+		return fault(line, "the line is a header with another order of the columns: import the lines from here on as a file of their own")
+	}
 	if r.options.Exact {
 		return nil
 	}
@@ -185,11 +191,6 @@ func (r *Reader) checkIsData(line int, isFirst bool) *Error {
 		at = c.layout.rowKey[0]
 	}
 	text := c.cells[at].text
-	if c.named > 1 && slices.EqualFunc(c.cells[:c.named], c.layout.columns[:c.named], cell.isNameOf) {
-		return fault(line, "the line repeats the header: remove it, or add --skip-line %d", line)
-	} else if c.named > 1 && c.hasAllNames() {
-		return fault(line, "the line is a header with another order of the columns: import the lines from here on as a file of their own")
-	}
 	if isFirst || !isTotal(text) {
 		return nil
 	}
@@ -202,7 +203,7 @@ func (r *Reader) checkIsData(line int, isFirst bool) *Error {
 }
 
 func (v cell) isNameOf(b *binding) bool {
-	return strings.EqualFold(strings.TrimSpace(strings.TrimPrefix(v.text, bom)), b.name)
+	return strings.EqualFold(trimLine(v.text), b.name)
 }
 
 // hasAllNames reports whether the present row has the name of each column in one of its cells.

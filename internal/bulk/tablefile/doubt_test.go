@@ -70,3 +70,10 @@ func TestKeyOfARowThatContainsItsOwnType(t *testing.T) {
 	target.Actor, target.Rows = "a", &rowspec.Spec{Key: []protoreflect.FieldDescriptor{target.Message.Fields().ByName("name")}}
 	documentedForm{"columns", "name,parent.name\nx,y\nz,\n", "", `a {"name":"x","parent":{"name":"y"}} a {"name":"z"}`}.check(t, target)
 }
+
+func TestNoKeyOfARowHasAByteOrderMark(t *testing.T) {
+	target := customers(t)
+	target.Actor, target.Rows = "a", &rowspec.Spec{Key: []protoreflect.FieldDescriptor{target.Message.Fields().ByName("name")}}
+	documentedForm{"joined", "name\nx\n" + bom + "y\n", "", `a {"name":"x"} a {"name":"y"}`}.check(t, target)
+	documentedForm{"inside", "cents,name\n1," + bom + "y\n", "", "line 2, column 2` … `byte order mark"}.check(t, target)
+}

@@ -29,6 +29,13 @@ func TestEncodings(t *testing.T) {
 		{"\xff\xfe" + little, western, "é {}"},
 		{"\xfe\xff" + big, "", "é {}"},
 		{big, "--encoding utf-16be", "é {}"},
+		{"key\n\xb1\xb1\xbe\xa9\n", "--encoding GB2312", "北京 {}"},
+		{"key\n\x93\x8c\x8b\x9e\n", "--encoding Windows-31J", "東京 {}"},
+		{"key\n\xbc\xad\xbf\xef\n", "--encoding KS_C_5601-1987", "서울 {}"},
+		{"key\n\x80\n", "--encoding latin1", "€ {}"},
+		{"key\nü\n", "--encoding cp1252", "Ã¼ {}"},
+		{"key\n\uFFFD\n", "--encoding utf8", "\uFFFD {}"},
+		{bom + "key\n\uFFFD\n", western, "\uFFFD {}"},
 
 		{little, "--exact", "line 1` … `--encoding"},
 		{"\n\x00" + little, "--exact", "line 1` … `--encoding"},
@@ -45,6 +52,44 @@ func TestEncodings(t *testing.T) {
 		{"name,key\n\x00,a\n", "--exact", `a {"name":"\u0000"}`},
 		{"key\na\n", "--encoding ansi", "--encoding` … `unknown"},
 		{"key\na\n", "--encoding utf-32", "--encoding` … `unknown"},
+		{"key\na\n", "--encoding iso-2022-kr", "--encoding` … `unknown"},
+		{"key\na\n\x89\n", "--encoding sjis", "line 3` … `not sjis"},
+		{"key\n" + strings.Repeat("\x89\xa4\n", chunkSize) + "\x89", "--encoding sjis", fmt.Sprint("line ", chunkSize+2, "` … `not sjis")},
+		{"\xff\xfe" + little + "\x00\xd8\n\x00", "", "line 3` … `not UTF-16"},
+		{"\xff\xfe" + little + "a", "", "line 3` … `not UTF-16"},
+	})
+}
+
+func TestRefusalsGuessNoEncoding(t *testing.T) {
+	for _, file := range []string{"key\nSüd\nCaf\xe9\n", "k\x00e\x00y\x00\n\x00", "key\na\x00\n"} {
+		_, err := read(t, file, customers(t), "", nil)
+		if err == nil || strings.Contains(err.Error(), "1252") || strings.Contains(err.Error(), "16") {
+			t.Errorf("%q: %v", file, err)
+		}
+	}
+}
+
+func TestNoKeyHasAByteOrderMark(t *testing.T) {
+	const both, refused = "a {} b {}", "` … `byte order mark"
+	checkForms(t, [][3]string{
+		{"key,name\na,\n" + bom + "b,\n", "", both},
+		{"key,name\na,\n" + bom + bom + "\"b\",\n" + bom, "--exact", both},
+		{"name,key\n,a\n" + bom + ",b\n", "", both},
+		{"key\tname\na\t\\N\n" + bom + "b\t\\N\n", "--format psql", both},
+		{"\n" + bom + "\"key\"\na\n" + bom + "\nb\n", "", both},
+		{"\xff\xfek\x00e\x00y\x00\n\x00a\x00\n\x00\xff\xfeb\x00\n\x00", "", both},
+		{"\n" + bom + `{"key":"a"}` + "\n" + bom + bom + `{"key":"b"}`, "", both},
+		{"key,name\na,\n" + bom + "key,name\nb,\n", "--skip-line 3", both},
+		{"key,name\na,x" + bom + "\n", "", `a {"name":"x` + bom + `"}`},
+
+		{"key,name\na,\n" + bom + "\"key\",\"name\"\n", "--exact", "line 3` … `repeats the header"},
+		{"key\na\n" + bom + "key\n", "", "line 3` … `repeats the header"},
+		{"key\na" + bom + "b\n", "", "line 2" + refused},
+		{"key\n\"" + bom + "a\"\n", "--exact", "line 2" + refused},
+		{"name,key\nx," + bom + "a\n", "", "line 2" + refused},
+		{"key,name\na," + bom + "b\n", "--key key,name", "line 2" + refused},
+		{`{"key":"\ufeffa"}`, "", "line 1" + refused},
+		{"key\n\xe9\n" + bom + "b\n", "--encoding windows-1252", "line 3" + refused},
 	})
 }
 

@@ -143,7 +143,7 @@ func (r *Reader) learnStyle(header string, line int) {
 	r.trustsPoint = c.delimiter == ','
 	// psql writes no mark, no title, no quotes, and no spaces around a name.
 	c.mayBePsql = r.options.Format == "" && c.delimiter == '\t' && line == 1 &&
-		!r.hasMark && !r.isDecoded && !c.isPadded && !strings.Contains(header, `"`)
+		!r.in.hasMark && !r.in.IsConverted && !c.isPadded && !strings.Contains(header, `"`)
 	isPsql := r.options.Format == "psql"
 	if c.mayBePsql && strings.Contains(r.text, `\`) {
 		values := strings.FieldsFunc(r.text, func(c rune) bool { return c == '\t' || c == '\n' || c == '\r' })

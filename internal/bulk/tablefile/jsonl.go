@@ -35,7 +35,7 @@ func (r *Reader) beginJSON() error {
 func (r *Reader) nextObject() (isRecord bool, problem *Error) {
 	j := r.lines
 	line := r.line
-	text := strings.TrimSpace(strings.TrimPrefix(r.takeRecord(lineSize), bom))
+	text := trimLine(r.takeRecord(lineSize))
 	if isBlank(text) {
 		return false, nil
 	}

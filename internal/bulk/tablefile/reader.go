@@ -50,7 +50,7 @@ func Open(file io.Reader, target Target, options Options) (_ *Reader, err error)
 	if err != nil {
 		return nil, err
 	}
-	start := strings.TrimSpace(r.text)
+	start := trimLine(r.text)
 	switch format := options.Format; {
 	case format != "" && format != "csv" && format != "psql" && format != "jsonl":
 		return nil, fmt.Errorf("--format %.40q is unknown: use csv, jsonl or psql", format)
@@ -186,10 +186,16 @@ func (r *Reader) build(l *layout, cells []cell) *Error {
 	return problem
 }
 
+// errMarkedKey refuses a mark that does not begin its line. Nobody would find an actor or a row with such a key.
+var errMarkedKey = errors.New("the key contains a byte order mark: remove it, and import joined files one by one if their encodings differ")
+
 func (r *Reader) buildKey(l *layout, cells []cell) *Error {
 	key := r.record.Key[:0]
 	for i, at := range l.key {
 		text, err := r.keyText(cells[at])
+		if err == nil && r.in.containsMark(text) {
+			err = errMarkedKey
+		}
 		if err == nil && i < len(l.key)-1 && strings.Contains(text, "/") {
 			err = errors.New("a slash joins the columns of the key, so only the last one can have one")
 		}

@@ -3,6 +3,7 @@ package tablefile
 import (
 	"fmt"
 	"strings"
+	"unicode"
 )
 
 // form says how a file has written a value.
@@ -29,6 +30,8 @@ type splitter struct {
 	// hasQuotes is false for the text format of psql. isPadded is true if spaces around cells are layout.
 	hasQuotes, isPadded bool
 	cells               []cell
+	// isMarked is true if the record begins with a byte order mark, because another file was appended there. No cell has that mark.
+	isMarked bool
 	// reason says what is wrong with the cell that follows cells, or is "".
 	reason string
 }
@@ -37,7 +40,9 @@ type splitter struct {
 func (s *splitter) split(text string, isEnd bool) int {
 	s.cells = s.cells[:0]
 	s.reason = ""
-	for at := 0; ; at++ {
+	marks := len(text) - len(strings.TrimLeft(text, bom))
+	s.isMarked = marks > 0
+	for at := marks; ; at++ {
 		for s.isPadded && at < len(text) && text[at] == ' ' {
 			at++
 		}
@@ -115,6 +120,11 @@ func filled(cells []cell) (n int) {
 		}
 	}
 	return n
+}
+
+// trimLine removes the spaces and the byte order marks around a text.
+func trimLine(text string) string {
+	return strings.TrimFunc(text, func(c rune) bool { return c == '\uFEFF' || unicode.IsSpace(c) })
 }
 
 // isBlank is also true for the mark with which DOS ends a file.

@@ -375,6 +375,8 @@ func (r *Reader) buildRowKey(l *layout, cells []cell) *Error {
 			return l.columns[at].fault("", fmt.Errorf("%s is in the key of a row, so it needs a value", r.target.Rows.Key[i].Name()))
 		case f.kind == protoreflect.StringKind && c.form == bare && !r.options.Exact && strings.TrimSpace(v.text) != v.text:
 			return l.columns[at].fault(c.text, errors.New("the key of the row has spaces around it: remove them, or add --exact if they are a part of it"))
+		case f.kind == protoreflect.StringKind && r.in.containsMark(v.text):
+			return l.columns[at].fault(c.text, errMarkedKey)
 		case f.isText():
 			key = append(key, rowspec.Encode(v.text)...)
 		case f.isTime:

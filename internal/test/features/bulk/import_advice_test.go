@@ -3,8 +3,11 @@
 package bulk_test
 
 import (
+	"strings"
 	"testing"
 	"time"
+
+	"golang.org/x/text/encoding/unicode"
 
 	"github.com/cajun-go/cajun/bulk"
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
@@ -54,5 +57,28 @@ func TestCancelledRestoreLeavesEarlierHoldsAsTheyWere(t *testing.T) {
 func TestCompressedExportIsNamed(t *testing.T) {
 	onInvoices(t, func(w *invoices) {
 		w.refused("\x1f\x8b\x08\x00", restoring(), "unpack")
+	})
+}
+
+func TestExportInAnotherEncoding(t *testing.T) {
+	onInvoices(t, func(w *invoices) {
+		w.apply("key,number\nacme/1,Süd\n", bulk.Options{Kind: invoiceKind})
+		file := strings.ReplaceAll(w.export(true), "\n", "\r\n")
+		marked := harness.Must(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(file))
+		western := strings.ReplaceAll(file, "ü", "\xfc")
+		named := restoring()
+		named.Table.Encoding = "cp1252"
+
+		for _, text := range []string{marked, western, "\uFEFF\uFEFF" + file} {
+			w.apply("key,number\nacme/1,Nord\n", bulk.Options{Kind: invoiceKind, Replace: true})
+			w.apply(text, named)
+			if got := w.export(true); !strings.Contains(got, `"Süd"`) {
+				w.Errorf("%.20q has restored %s", text, got)
+			}
+		}
+		w.apply(marked, restoring())
+		w.refused(marked, bulk.Options{Kind: invoiceKind}, "the file is an export")
+		w.refused(western, restoring(), "the text is not UTF-8")
+		w.refused(strings.Replace(marked, "\xfc\x00", "\x00\xd8", 1), restoring(), "the text is not UTF-16")
 	})
 }
