@@ -212,7 +212,8 @@ func Host[A any](kind *Kind, spawn func(*Self) (A, error), handlers ...Handler[A
 }
 
 // HostWithState makes a node host actors whose state is a message of type S. spawn receives the persisted state, and keeps the pointer.
-// Handlers modify the message in place, and it is persisted before the reply is sent.
+// Handlers modify the message in place, and it is persisted before the reply is sent. If spawn modifies the message, it runs again on another
+// one, so that Cajun finds shared and random default values: see docs/fields.md.
 func HostWithState[A any, S proto.Message](kind *Kind, spawn func(*Self, S) (A, error), handlers ...Handler[A]) Option {
 	h := hosting(kind, handlers)
 	h.State = rpc.TypeOf[S]()

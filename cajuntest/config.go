@@ -22,7 +22,6 @@ func (c *Cluster) base(name string, g *gate, clock *machineClock) cajun.Option {
 		cajun.WithMetadata(c.metadata), cajun.WithState(c.state), cajun.WithTransport(c.transport),
 		cajun.WithName(name), cajun.WithClock(clock),
 		cajun.WithProcessReplay(true), cajun.WithWaitSkipping(true),
-		extend.WithConfig(func(cfg *engine.Config) error { cfg.ComparesReads = true; return nil }),
 		cajun.WithLogger(slog.New(gatedLog{log, g})),
 	)
 }

@@ -46,6 +46,7 @@ const (
 	endPanicked
 	endAbandoned
 	endNotActivated
+	endRepeated
 	endReloaded
 	endWithShard // the context of the shard has the cause
 	endForgotten // instances.ends has no room for it any more
@@ -63,6 +64,7 @@ func (e instanceEnd) String() string {
 		endPanicked:     "its code has panicked or ended its goroutine",
 		endAbandoned:    "its code was abandoned after its deadline",
 		endNotActivated: "its constructor or OnActivate has failed",
+		endRepeated:     "its constructor has modified the state, and runs again to check the default values",
 		endReloaded:     "the actor has to be loaded again, for example after a failed commit",
 		endWithShard:    "the actor's node has lost its shard",
 		endForgotten:    "newer instances have replaced it",

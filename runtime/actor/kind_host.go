@@ -44,8 +44,6 @@ type Host struct {
 	Processes process.Options
 	// HandlerReplay runs the handlers twice, unless it is nil.
 	HandlerReplay *HandlerReplay
-	// ComparesReads makes the node compare a large state after each read, too. See turn_read.go.
-	ComparesReads bool
 }
 
 // errPassivatesState is why an actor type is refused.
@@ -201,6 +199,7 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 			return isRecursive(state().Descriptor(), make(map[protoreflect.FullName]bool))
 		})
 		k.sharing = sync.OnceValue(func() *sharing.Finder { return sharing.NewFinder(k.newState()) })
+		k.layout = sync.OnceValue(func() *sharing.Layout { return sharing.NewLayout(k.newState()) })
 		k.stateFields = statefield.NewChecker(k.newState())
 	}
 
@@ -221,9 +220,6 @@ func NewHosted(host Host, identity string, service *statev1.ServiceSchema) *Host
 
 	k.name(service)
 	k.addFeatures(stateType)
-	if host.State != nil && !host.ComparesReads && host.HandlerReplay == nil {
-		k.numberReads()
-	}
 	return k
 }
 
@@ -284,9 +280,7 @@ type hostedMethod struct {
 	replyCycles func() *sharing.Finder
 	// hasRows is true if the kind has collections.
 	hasRows bool
-	// read is the bit of a method whose turns need not compare a large state, or 0.
-	read  methodSet
-	queue queue.Method
+	queue   queue.Method
 	// level is the delivery guarantee of the method on this node. isWarnedOf is true after the warning about a call with a lower one.
 	level      guarantee.Level
 	isWarnedOf atomic.Bool

@@ -9,6 +9,7 @@ import (
 	"google.golang.org/protobuf/proto"
 
 	"github.com/cajun-go/cajun/runtime/actor/emptymaps"
+	"github.com/cajun-go/cajun/runtime/actor/sharing"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
@@ -39,7 +40,7 @@ func (a *activation) undoTurn(e *effects) {
 		return
 	}
 
-	if d != nil && d.uncompared == 0 {
+	if d != nil && !d.isUntouchedByRead() {
 		if err := d.rollback(); err != nil {
 			a.dropMemory()
 			return
@@ -73,8 +74,9 @@ type fitting struct {
 	isTentative bool
 	// isUndecoded is true if the message still has undone changes, because no code of the stale instance runs any more. The state is base.
 	isUndecoded bool
-	// uncompared has the reads that have run since the state was last equal to base. See turn_read.go.
-	uncompared methodSet
+	// access is that of the latest handler. checksum is that of the state while it is base, or zero. See turn_checksum.go.
+	access   stateAccess
+	checksum sharing.Checksum
 }
 
 // fit is what an instance needs before its next handler.
@@ -131,7 +133,7 @@ func (d *durable) restore(encoded []byte, isChanged bool) error {
 // noteUndo notes what the instance needs after an undo.
 func (d *durable) noteUndo(isChanged bool) {
 	a := d.activation
-	d.uncompared = 0
+	d.forgetChecksum()
 	d.isShared = false
 	if a.actor == nil {
 		return
@@ -155,7 +157,7 @@ func (d *durable) mayKeepInstance() bool {
 
 // undoAfterError undoes a turn whose handler has returned an error. Most of these have not changed the state, and need no decoding.
 func (d *durable) undoAfterError() {
-	if d.uncompared != 0 || d.state == nil {
+	if d.state == nil || d.isUntouchedByRead() {
 		return
 	}
 
@@ -178,9 +180,6 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 		return a.activate(c)
 	}
 
-	if d := a.durable; d != nil && d.uncompared != 0 && !d.skipsComparison(c) {
-		d.undoReads()
-	}
 	if d := a.durable; d != nil && d.isShared {
 		d.endSharing()
 	}
@@ -194,8 +193,8 @@ func (a *activation) ready(c *call) (fail *rpc.Failure) {
 		fail = a.runHooksFor(c)
 	}
 
-	if d := a.durable; fail == nil && d != nil && d.skipsComparison(c) {
-		d.uncompared |= c.method.read
+	if d := a.durable; fail == nil && d != nil {
+		d.beginAccess(c.method.spec)
 	}
 	return fail
 }

@@ -85,15 +85,17 @@ func (all shapes) fieldsOf(t reflect.Type) (fields []field) {
 			continue
 		}
 		if oneof != "" {
-			s.variants = all.variantsOf(t, f, oneof)
+			for _, wrapper := range wrappersOf(t, f, oneof) {
+				s.variants = append(s.variants, all.of(wrapper))
+			}
 		}
 		fields = append(fields, field{f.Offset, s})
 	}
 	return fields
 }
 
-// variantsOf returns the wrappers that the oneof in field f of a message can have. It sets each in a sample to learn its type.
-func (all shapes) variantsOf(message reflect.Type, f reflect.StructField, oneof string) (variants []*shape) {
+// wrappersOf returns the types that the oneof in field f of a message can have. It sets each in a sample to learn its type.
+func wrappersOf(message reflect.Type, f reflect.StructField, oneof string) (wrappers []reflect.Type) {
 	sample := reflect.New(message)
 	generated, ok := sample.Interface().(proto.Message)
 	if !ok {
@@ -109,9 +111,9 @@ func (all shapes) variantsOf(message reflect.Type, f reflect.StructField, oneof 
 		}
 		m.Set(member, m.NewField(member))
 		wrapper := sample.Elem().FieldByIndex(f.Index).Elem()
-		variants = append(variants, all.of(wrapper.Type()))
+		wrappers = append(wrappers, wrapper.Type())
 	}
-	return variants
+	return wrappers
 }
 
 // addPlaces counts n further places of a shape, and of all that it contains. s may be nil.

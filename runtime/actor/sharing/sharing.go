@@ -5,6 +5,8 @@
 //
 // A search runs after each change of a state, so it reads the generated structs directly. It does not look into extensions, unknown fields
 // and dynamic messages.
+//
+// A Layout finds memory that two messages have in common, and shows by a checksum that code has left a message untouched.
 package sharing
 
 import (

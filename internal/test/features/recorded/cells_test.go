@@ -20,7 +20,6 @@ import (
 	seamsv1 "github.com/cajun-go/cajun/internal/test/support/gen/seams/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/seams/v1/seamsv1cajun"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
-	"github.com/cajun-go/cajun/runtime/engine"
 	"github.com/cajun-go/cajun/state/memstate"
 )
 
@@ -53,7 +52,7 @@ func record(t *testing.T, precision time.Duration, p program, scenario func(*rec
 		memory := memstate.New()
 		w.store = &store{memory: memory, w: w}
 		cluster := cajuntest.Start(t, 0, cajun.WithState(w.store.wrap(memory)), cajun.WithRowCache(1), cajun.WithProcessReplay(false),
-			harness.Quiet(), extend.WithConfig(func(c *engine.Config) error { c.ComparesReads = false; return nil }))
+			harness.Quiet())
 		w.World = &harness.World{TB: t, Cluster: cluster} // neutral options would change the text
 		w.start()
 		w.text.zero = w.Now().Truncate(time.Minute)

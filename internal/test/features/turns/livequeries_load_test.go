@@ -228,8 +228,7 @@ func TestNestedRepliesAreReused(t *testing.T) {
 	})
 }
 
-// TestLargeStateIsNotEncoded has a handler that makes the state impossible to encode, which only an encoding would notice.
-func TestLargeStateIsNotEncoded(t *testing.T) {
+func TestLiveQueryThatChangesStateFails(t *testing.T) {
 	withLiveRooms(t, func(t *testing.T, w *liveRooms) {
 		w.run("large", w.with(func(_ context.Context, r *liveRoom, req *liveText) (*liveText, error) {
 			r.state.Ballast = make([]byte, 100<<10)
@@ -240,8 +239,8 @@ func TestLargeStateIsNotEncoded(t *testing.T) {
 			return new(liveText), nil
 		})
 		w.watch(t.Context(), w.room("small").Get, req).gets("failed_precondition")
-		w.watch(t.Context(), w.room("large").Get, req).gets("")
-	}, asInProduction())
+		w.watch(t.Context(), w.room("large").Get, req).gets("failed_precondition")
+	})
 }
 
 func TestWatchedHandlerDoesNotPassivate(t *testing.T) {

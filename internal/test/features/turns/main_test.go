@@ -30,14 +30,6 @@ func scriptNumber(field string) int64 {
 	return harness.Must(strconv.ParseInt(field, 10, 64))
 }
 
-// asInProduction takes back that cajuntest compares the state after each read.
-func asInProduction() cajun.Option {
-	return extend.WithConfig(func(c *engine.Config) error {
-		c.ComparesReads = false
-		return nil
-	})
-}
-
 // sumOfMetric returns the sum of a metric's series on some nodes.
 func sumOfMetric(w *harness.World, name string, nodes ...*cajun.Node) (sum float64) {
 	w.Helper()

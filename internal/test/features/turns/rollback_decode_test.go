@@ -23,10 +23,10 @@ func TestRollbackDecodesOnce(t *testing.T) {
 		}
 
 		reply, err := w.do.Call(t.Context(), pid, wrapperspb.String("count:x"))
-		if err != nil || reply.GetValue() != "1" || len(messages) != 2 {
+		if err != nil || reply.GetValue() != "1" || len(messages) != 3 { // the first constructor has made a map, and run twice
 			t.Fatalf("the count is %v, %v, after %d instances", reply, err, len(messages))
 		}
-		if undone := messages[0].GetFields()["x"].GetNumberValue(); undone != 2 {
+		if undone := messages[1].GetFields()["x"].GetNumberValue(); undone != 2 {
 			t.Errorf("the message of the failed instance was decoded again: its count is %v", undone)
 		}
 	})

@@ -71,10 +71,10 @@ func (a *mending) OnUndo(context.Context) error { aliasing(&a.tally); return nil
 
 func TestKeepKeepsAnInstanceWithAliases(t *testing.T) {
 	for name, undo := range undos() {
-		for _, first := range []string{"alias runs", "alias pad:100 runs"} { // a large state is not compared after each read
+		for _, first := range []string{"alias runs", "alias pad:100 runs"} {
 			t.Run(name+"/"+first, func(t *testing.T) {
 				bubble.Test(t, func(t *testing.T) {
-					w := startTalliesOf(t, kindWithUndo(t, undoKeep), 2, func(*mending) {}, asInProduction())
+					w := startTalliesOf(t, kindWithUndo(t, undoKeep), 2, func(*mending) {})
 					w.expect("a", first, "1")
 					undo(t.Context(), w)
 					w.expect("a", "after count:after", "1")
@@ -88,8 +88,10 @@ func TestKeepKeepsAnInstanceWithAliases(t *testing.T) {
 func TestOnlyKeepKeepsTheContextOfAnInstance(t *testing.T) {
 	for undo, wantsEnd := range map[cajunv1.Undo]bool{undoUnset: true, undoKeep: false} {
 		bubble.Test(t, func(t *testing.T) {
-			contexts := make(chan context.Context, 2)
+			contexts := make(chan context.Context, 4)
 			w := startTalliesOf(t, kindWithUndo(t, undo), 1, func(a *mending) { contexts <- a.self.Context() })
+			w.expect("a", "", "map[]")
+			<-contexts // the constructor has made a map, so it has run twice
 			w.expect("a", "undone fail", "refused")
 			w.expect("a", "", "map[]")
 			if err := (<-contexts).Err(); (err != nil) != wantsEnd {
@@ -125,7 +127,7 @@ func BenchmarkBusyUndo(b *testing.B) {
 				var clusters [2]*tallies
 				var took [2]time.Duration
 				for i, undo := range []cajunv1.Undo{undoRenew, undoKeep} {
-					clusters[i] = startTalliesOf(b, kindWithUndo(b, undo), 1, func(*mending) {}, asInProduction())
+					clusters[i] = startTalliesOf(b, kindWithUndo(b, undo), 1, func(*mending) {})
 					clusters[i].expect("a", fmt.Sprintf("pad:%d runs", entries), "1")
 				}
 				for b.Loop() {

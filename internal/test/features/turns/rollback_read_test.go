@@ -1,19 +1,15 @@
 package turns
 
 import (
-	"context"
 	"fmt"
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/cajun-go/cajun"
-	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
-	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/test/support/bubble"
 	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
@@ -22,117 +18,96 @@ func (w *tallies) read(key, words string) {
 	_, _ = w.sneak.Call(w.TB.Context(), w.pid(key), wrapperspb.String(words))
 }
 
-// TestChangeOfReadIsNeverStored lets a read change a large state, and then goes each way on which the actor stores something.
-func TestChangeOfReadIsNeverStored(t *testing.T) {
-	for name, next := range map[string]func(context.Context, *tallies){
-		"write":        func(_ context.Context, w *tallies) { w.expect("a", "x count:forbidden", "0") },
-		"failed write": func(_ context.Context, w *tallies) { w.expect("a", "x fail", "refused") },
-		"failed read":  func(_ context.Context, w *tallies) { w.read("a", "forbidden fail"); w.expect("a", "x count:x", "1") },
-		"called actor": func(_ context.Context, w *tallies) { w.expect("b", "call:a:x,sum count:x", "0") },
-		"message": func(_ context.Context, w *tallies) {
-			w.expect("b", "tell:a:x,sum count:x", "0")
-			w.Advance(time.Second)
-		},
-		"Atomically": func(ctx context.Context, w *tallies) {
-			if err := cajun.Atomically(ctx, w.Client(), func(ctx context.Context) error { return w.call(ctx, "a", "x sum") }); err != nil {
-				w.Error(err)
-			}
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
-				log := new(harness.Log)
-				w := startTallies(t, 1, plainTally, asInProduction(), log.Option())
-				w.expect("a", "pad:100 count:x", "0")
-				w.read("a", "forbidden sum")
-				next(t.Context(), w)
-				if lines := linesWith(log, "a NO_SIDE_EFFECTS method changed"); len(lines) == 0 || !strings.Contains(lines[0], "method=Sneak") {
-					t.Errorf("the log has %q", lines)
-				}
-				w.Advance(time.Second)
-				w.Crash(0)
-				w.expect("a", "count:forbidden", "0")
-			})
-		})
+func (w *tallies) wantRead(key, words, want string) {
+	w.Helper()
+	reply, err := w.sneak.Call(w.Context(), w.pid(key), wrapperspb.String(words))
+	if err != nil || reply.GetValue() != want {
+		w.Errorf("%s answers %q with %q and %v, want %q", key, words, reply.GetValue(), err, want)
 	}
 }
 
-// TestChangeOfReadEndsWithItsInstance has the ways on which nothing compares the state, because it is dropped.
-func TestChangeOfReadEndsWithItsInstance(t *testing.T) {
-	for name, end := range map[string]func(context.Context, *tallies){
-		"passivation": func(context.Context, *tallies) { harness.Pass(5 * time.Minute) },
-		"deletion": func(ctx context.Context, w *tallies) {
-			if _, err := extend.Engine(w.Client()).Admin().DeleteActor(ctx, &adminv1.DeleteActorRequest{Kind: w.kind.Name, Key: "a"}); err != nil {
-				w.Error(err)
-			}
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			bubble.Test(t, func(t *testing.T) {
-				w := startTallies(t, 1, plainTally, asInProduction())
-				w.expect("a", "pad:100 count:x", "0")
-				w.read("a", "forbidden sum")
-				end(t.Context(), w)
-				w.Advance(time.Second)
-				w.Crash(0)
-				w.expect("a", "count:forbidden", "0")
+func TestChangeOfReadFailsAtAnySize(t *testing.T) {
+	for _, entries := range []int{0, 100, 5000} {
+		for name, before := range map[string]func(*tallies){
+			"first read":     func(*tallies) {},
+			"after a read":   func(w *tallies) { w.read("a", "sum") },
+			"after a failed": func(w *tallies) { w.read("a", "fail") },
+			"after a crash":  func(w *tallies) { w.Crash(0) },
+		} {
+			t.Run(fmt.Sprint(entries, "/", name), func(t *testing.T) {
+				bubble.Test(t, func(t *testing.T) {
+					w := startTallies(t, 1, plainTally)
+					w.expect("a", fmt.Sprintf("pad:%d x count:x", entries), "1")
+					before(w)
+					for _, words := range []string{"forbidden sum", "raise:x sum"} {
+						_, err := w.sneak.Call(t.Context(), w.pid("a"), wrapperspb.String(words))
+						if connect.CodeOf(err) != connect.CodeFailedPrecondition {
+							t.Errorf("the read %q returns %v", words, err)
+						}
+					}
+					w.read("a", "x fail")
+					w.wantRead("a", "count:forbidden", "0")
+					w.wantRead("a", "count:x", "1")
+				})
 			})
-		})
+		}
 	}
+}
+
+// TestReadThatRevertsWriteFails gives the memory exactly the contents that an earlier read has found.
+func TestReadThatRevertsWriteFails(t *testing.T) {
+	withCells(t, "", 1, func(w *cells) {
+		w.do("a", add(1))
+		w.want("a", 1, "")
+		w.do("a", add(1))
+		w.wantRefusal(errOf(w.cell("a").Get(w.ctx, w.script(add(-1)))), "NO_SIDE_EFFECTS")
+		w.want("a", 2, "")
+	})
+}
+
+func TestReadMayReplaceByEqualValue(t *testing.T) {
+	bubble.Test(t, func(t *testing.T) {
+		w := startTallies(t, 1, plainTally)
+		w.expect("a", "x", "map[x:1]")
+		w.wantRead("a", "clone count:x", "1")
+	})
 }
 
 func TestChangeOfReadBetweenWritesOfTransaction(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w := startTallies(t, 1, plainTally, asInProduction())
+		w := startTallies(t, 1, plainTally)
 		w.expect("a", "pad:100 count:x", "0")
-		w.expect("b", "call:a:x,sum ask:a:forbidden,sum call:a:x,sum count:x", "0")
-		w.Crash(0)
-		w.expect("a", "count:forbidden", "0")
-	})
-}
-
-func TestReadThatHasChangedIsComparedFromThenOn(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		w := startTallies(t, 1, plainTally, asInProduction())
-		w.expect("a", "pad:100 count:x", "0")
-		w.expect("b", "pad:100 count:x", "0")
-		w.read("a", "forbidden sum")
-		w.expect("a", "x count:forbidden", "0")
-
-		for _, key := range []string{"a", "b"} {
-			_, err := w.sneak.Call(t.Context(), w.pid(key), wrapperspb.String("forbidden sum"))
-			if connect.CodeOf(err) != connect.CodeFailedPrecondition {
-				t.Errorf("the read of %s returns %v", key, err)
-			}
-		}
+		w.expect("b", "call:a:x,sum ask:a:forbidden,sum call:a:x,sum count:x", "refused")
+		w.wantRead("a", "count:forbidden", "0")
+		w.wantRead("a", "count:x", "0")
 	})
 }
 
 // TestReadDetachesAlias checks that writes through an alias are stored, although a read has taken its memory out of the state.
 func TestReadDetachesAlias(t *testing.T) {
-	bubble.Test(t, func(t *testing.T) {
-		w := startTallies(t, 1, plainTally, asInProduction())
-		w.expect("a", "pad:100 x raise:x count:x", "2")
-		w.read("a", "x sum")
-		w.expect("a", "raise:x count:x", "3")
-	})
+	for _, words := range []string{"x sum", "x fail"} {
+		bubble.Test(t, func(t *testing.T) {
+			w := startTallies(t, 1, plainTally)
+			w.expect("a", "pad:100 x raise:x count:x", "2")
+			w.read("a", words)
+			w.expect("a", "raise:x count:x", "3")
+		})
+	}
 }
 
-func TestCajuntestFindsChangeOfReadAtOnce(t *testing.T) {
+func TestFailedReadKeepsInstance(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
 		w := startTallies(t, 1, plainTally)
-		w.expect("a", "pad:100 count:x", "0")
-		_, err := w.sneak.Call(t.Context(), w.pid("a"), wrapperspb.String("forbidden sum"))
-		if connect.CodeOf(err) != connect.CodeFailedPrecondition {
-			t.Errorf("the read returns %v", err)
-		}
+		w.expect("a", "x runs", "1")
+		w.read("a", "fail")
+		w.expect("a", "runs", "3")
 	})
 }
 
 // TestReadDoesNotEncode counts the bytes that reads of a state of 200 KB allocate. Each encoding or decoding would show in them.
 func TestReadDoesNotEncode(t *testing.T) {
 	bubble.Test(t, func(t *testing.T) {
-		w := startTallies(t, 2, aliasing, asInProduction())
+		w := startTallies(t, 2, aliasing)
 		w.expect("a", "pad:2000 count:x", "0")
 		reads := map[string]func(){
 			"read":                   func() { w.read("a", "sum") },
@@ -176,25 +151,4 @@ func TestGrownStateIsLoggedOnce(t *testing.T) {
 			t.Errorf("the log has %q", lines)
 		}
 	})
-}
-
-// BenchmarkRead reads one number of a state with entries of about 100 bytes. The variant compared is what cajuntest does.
-func BenchmarkRead(b *testing.B) {
-	harness.UseDefaultCollector(b)
-	for _, size := range []int{100, 100_000, 700_000} {
-		for _, variant := range []string{"production", "compared"} {
-			b.Run(fmt.Sprintf("%dB/%s", size, variant), func(b *testing.B) {
-				w := startTallies(b, 1, plainTally, map[string]cajun.Option{"production": asInProduction(), "compared": cajun.Options()}[variant])
-				w.expect("a", fmt.Sprintf("pad:%d count:x", size/100), "0")
-				pid := cajun.NewPid(w.Node(0), w.kind, "a")
-				req := wrapperspb.String("count:x")
-				b.ReportAllocs()
-				for b.Loop() {
-					if _, err := w.sneak.Call(b.Context(), pid, req); err != nil {
-						b.Fatal(err)
-					}
-				}
-			})
-		}
-	}
 }

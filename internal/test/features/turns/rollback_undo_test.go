@@ -283,7 +283,7 @@ func TestFailedOnUndoCreatesTheActorAgain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w := startTalliesOf(t, kindWithUndo(t, undoKeep), 1, func(a *summing) {
-				if a.tallies.made.Load() == 1 {
+				if a.tallies.made.Load() == 2 { // the first instance stays only until the constructor runs again
 					a.fault = fault
 				}
 			})
@@ -397,7 +397,7 @@ func TestCollisionsLoseNoWrites(t *testing.T) {
 		for key, want := range map[string]int{"a": 2 * rounds, "b": 2 * rounds, "c": rounds, "d": rounds} {
 			w.expect(key, "", fmt.Sprintf("map[x:%d]", want))
 		}
-		if w.made.Load() == 4 {
+		if w.made.Load() == 2*4 {
 			t.Error("no turn was undone")
 		}
 	})
@@ -409,7 +409,7 @@ func TestRefusedCommitLosesNoWrites(t *testing.T) {
 		bubble.Test(t, func(t *testing.T) {
 			w := startTalliesOf(t, kindWithUndo(t, undo), 4, func(a *mending) { aliasing(&a.tally) })
 			other := ""
-			w.expect("a", "", "map[]")
+			w.expect("a", "first", "map[first:1]") // the constructor would run twice for an empty map
 			for i := 0; other == "" || w.Owner(w.pid(other)) == w.Owner(w.pid("a")); i++ {
 				other = fmt.Sprint(i)
 				if i == 1000 {
@@ -420,8 +420,8 @@ func TestRefusedCommitLosesNoWrites(t *testing.T) {
 			var once sync.Once
 			w.block = func(context.Context) { once.Do(func() { w.expect(other, "x", "map[x:1]") }) }
 			before := w.made.Load()
-			w.expect("a", "x call:"+other+": block", "map[x:1]")
-			w.expect("a", "after", "map[after:1 x:1]")
+			w.expect("a", "x call:"+other+": block", "map[first:1 x:1]")
+			w.expect("a", "after", "map[after:1 first:1 x:1]")
 			if made := int(w.made.Load() - before); made != replacements {
 				t.Errorf("%d instances were made, want %d", made, replacements)
 			}

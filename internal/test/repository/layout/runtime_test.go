@@ -26,8 +26,11 @@ var reachIntoGo = map[string][]string{
 	"runtime/actor/carry/shape.go":         {memory},
 	"runtime/actor/emptymaps/emptymaps.go": {memory},
 
-	// Each change of a state is searched for memory in two places. Reflection would take longer than the encoding.
-	"runtime/actor/sharing/sharing.go": {memory},
+	// Each change of a state is searched for memory in two places, and each read takes a checksum. Reflection would take longer than the encoding.
+	"runtime/actor/sharing/checksum.go": {memory},
+	"runtime/actor/sharing/common.go":   {memory},
+	"runtime/actor/sharing/layout.go":   {memory},
+	"runtime/actor/sharing/sharing.go":  {memory},
 
 	// A stream shares the encoding of a topic's events only if its iterator is the subscription itself, and Go does not compare functions.
 	"runtime/call/stream/encoding.go": {memory},

@@ -8,7 +8,7 @@ import (
 	"github.com/cajun-go/cajun/state"
 )
 
-const readsStoreNothing promise = "data: only a handler that succeeds and may have effects stores the defaults of a constructor"
+const readsStoreNothing promise = "fields: a read or a failed call creates no actor for constant default values"
 
 // Defaults lets the constructor change the state. In half of the histories, it also keeps a pointer into it.
 func (catalog) Defaults() feature {
