@@ -77,8 +77,8 @@ func TestCallback(t *testing.T) {
 // TestCallbackBeforeTheStepEnds lets the service answer at once, while its response to the step reports a failure.
 func TestCallbackBeforeTheStepEnds(t *testing.T) {
 	var client *cajun.Node
-	ask := notary(func(_ context.Context, _, token string) error {
-		return cajun.Final(errors.Join(errors.New("bad gateway"), callBack(context.Background(), client, verdictFor(token, true))))
+	ask := notary(func(ctx context.Context, key, token string) error {
+		return cajun.Final(errors.Join(errors.New("bad gateway"), callBack(cajun.WithIdempotencyKey(ctx, key), client, verdictFor(token, true))))
 	})
 	inCluster(t, recipesv1cajun.HostContract(newContract, ask), func(t *testing.T, c *cajuntest.Cluster) {
 		client = c.Client()

@@ -101,7 +101,7 @@ type archive func(ctx context.Context, name string, write func(io.Writer) error)
 func (store archive) Run(p *cajun.Process[*departure], _ *emptypb.Empty) error {
 	home := p.Home("tenant", p.Key())
 	err := p.Step("close", func(ctx context.Context, key string) error {
-		_ = key // a second closing changes nothing
+		ctx = cajun.WithIdempotencyKey(ctx, key)
 		_, err := recipesv1cajun.NewTenantPid(p, p.Key()).Set(ctx, &recipesv1.TenantState{IsOpen: false})
 		return err
 	})

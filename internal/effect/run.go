@@ -81,6 +81,9 @@ type series struct {
 
 // once makes one attempt.
 func (r *series) once(ctx context.Context, preview transaction.Preview, fn func(context.Context) error) error {
+	if err := r.Calls.CheckContext(ctx); err != nil {
+		return err
+	}
 	if r.timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, r.timeout)

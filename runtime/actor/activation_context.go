@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/internal/invariant"
 	"github.com/cajun-go/cajun/runtime/call/stream"
 )
@@ -86,6 +87,14 @@ type instanceContext struct {
 func newInstanceContext(parent context.Context) *instanceContext {
 	ctx, cancel := context.WithCancelCause(parent)
 	return &instanceContext{ctx, cancel}
+}
+
+// Value implements context.Context.
+func (c *instanceContext) Value(key any) any {
+	if _, isOwner := key.(ctxowner.Key); isOwner {
+		return ctxowner.Instance{}
+	}
+	return c.Context.Value(key)
 }
 
 // contextOf implements owner.

@@ -64,7 +64,11 @@ func (r *asideRun) Run() {
 		}
 	}()
 
-	r.guard.run(r.f)
+	ctx := context.Background()
+	if r.turn != nil {
+		ctx = r.turn
+	}
+	r.guard.run(ctx, r.f)
 	r.hasReturned = true
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
 	"github.com/cajun-go/cajun/internal/cluster/member"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/internal/mono"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/placement"
@@ -39,6 +40,7 @@ type System struct {
 // New returns the actors of a node. Start starts them.
 func New(c Config) *System {
 	c.Context = clustertime.With(c.Context, c.Time) // the contexts of streams and processes derive from it
+	c.Context = context.WithValue(c.Context, ctxowner.Key{}, ctxowner.Node{})
 	n := &node{Config: c, outboxes: outbox.NewWorkers(c.Tasks.Go), loads: make(slots.Slots, maxLoads),
 		members: membersRefresher{slot: make(slots.Slots, 1)},
 		places:  process.NewPlaces(), marks: maphash.MakeSeed(),

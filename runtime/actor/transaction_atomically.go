@@ -14,6 +14,7 @@ import (
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/actor/admission"
@@ -153,7 +154,7 @@ func (f *function) run(ctx context.Context, fn func(context.Context) error) (ret
 	func() {
 		began := f.entry.BeginHandler()
 		defer f.entry.EndHandler(began)
-		err = fn(f)
+		ctxowner.Run(f, ctxowner.Transaction, func() { err = fn(f) })
 	}()
 	returned = true
 	return f.end(ctx, err)
@@ -239,6 +240,8 @@ func (f *function) Value(key any) any {
 	switch key.(type) {
 	case insideKey:
 		return f.scope
+	case ctxowner.Key:
+		return f
 	case clustertime.Key:
 		return f.scope.node.Time
 	}

@@ -6,6 +6,7 @@ import (
 
 	"google.golang.org/protobuf/proto"
 
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
@@ -71,12 +72,18 @@ func invokeHandler(ctx context.Context, i rpc.Info, req proto.Message) (proto.Me
 
 	c.reached = true
 	if c.method.spec.Options.NoSideEffects {
-		return c.runHandler(ctx, instance, req)
+		return c.runIntercepted(ctx, instance, req)
 	}
 	if !run.hasRun {
 		run.hasRun = true
 		run.failed = errHandlerPanicked // unless it returns
-		run.reply, run.failed = c.runHandler(ctx, instance, req)
+		run.reply, run.failed = c.runIntercepted(ctx, instance, req)
 	}
 	return run.reply, run.failed
+}
+
+// runIntercepted is runHandler for a goroutine that an interceptor may have started.
+func (c *call) runIntercepted(ctx context.Context, instance any, req proto.Message) (reply proto.Message, err error) {
+	ctxowner.Run((*handlerContext)(c), ctxowner.Actor, func() { reply, err = c.runHandler(ctx, instance, req) })
+	return reply, err
 }

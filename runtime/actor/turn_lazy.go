@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/cajun-go/cajun/internal/cluster/clustertime"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/internal/mono"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
@@ -140,6 +141,8 @@ func (h *handlerContext) Value(key any) any {
 	switch key.(type) {
 	case insideKey:
 		return (*call)(h).turn()
+	case ctxowner.Key:
+		return h
 	case clustertime.Key:
 		return h.activation.shard.node.Time
 	case rpc.PrincipalKey:

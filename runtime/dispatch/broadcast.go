@@ -53,6 +53,10 @@ func sendAll(ctx context.Context, c captured, err error, req proto.Message, to *
 	}
 
 	d := Of(turn.Network().(Caller))
+	if err := d.CheckContext(ctx); err != nil {
+		return err
+	}
+
 	o := new(outgoing)
 	o.Method = c.spec
 	o.Request = c.asSent

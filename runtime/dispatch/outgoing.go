@@ -39,6 +39,8 @@ type outgoing struct {
 	// sequencer numbers the calls of the caller, which is the node, or a shard for a stored message.
 	sequencer *outbox.Sequencer
 	options   callOptions
+	// freeKey is nil unless a step makes the call with an idempotency key. See process.UseKey.
+	freeKey func()
 	// outstanding is true if the sequencer has to learn the end of the call.
 	outstanding bool
 	limited     *deadline.Context // see withDeadline

@@ -5,7 +5,7 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun/internal/cluster/clustertime"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
@@ -76,23 +76,11 @@ func (r Ref) refusal(ctx context.Context) error {
 	case *refusing:
 		return from.why.Err()
 	case inActor:
-		if !clustertime.IsIn(ctx) { // a node gives its time to all contexts that it makes for the program
-			from.dispatcher.warnOfForeignContext()
-			return rpc.FailedPrecondition("nothing was done, because a Self or a Process was used with a context that does not come from " +
-				"Cajun, such as context.Background(), so the call would not be rolled back with its handler: pass the context of the " +
-				"handler, hook or step, or one derived from it. For a call outside of the transaction, or from a goroutine that " +
-				"outlives the handler, pass Self.Context()").Err()
+		if !ctxowner.HasOwner(ctx) {
+			return from.dispatcher.refuseContext(whyUnowned)
 		}
 	}
 	return nil
-}
-
-// warnOfForeignContext logs a refusal at most once a minute, because programs often ignore the error of a one-way call.
-func (d *Dispatcher) warnOfForeignContext() {
-	if d.contextWarning.Allow() {
-		d.Logger.Warn("an actor's call was not made, because it has a context that does not come from Cajun; " +
-			"pass the handler's context, or Self.Context()")
-	}
 }
 
 // RefTo returns the Ref to d, which may be nil.
@@ -138,8 +126,17 @@ func ResolveKind(ctx context.Context, from Caller, kind *rpc.Kind) (d *Dispatche
 	return d, info.Identity, nil
 }
 
-// dispatcherOf returns the dispatcher for a new call of a Pid, or the reason why the Pid cannot be used with ctx.
+// dispatcherOf returns the dispatcher for a new request of a Pid, or the reason why the Pid cannot be used with ctx.
 func dispatcherOf(ctx context.Context, p Pid) (*Dispatcher, error) {
+	d, err := uncheckedDispatcherOf(ctx, p)
+	if err != nil {
+		return nil, err
+	}
+	return d, d.CheckContext(ctx)
+}
+
+// uncheckedDispatcherOf is dispatcherOf without Dispatcher.CheckContext.
+func uncheckedDispatcherOf(ctx context.Context, p Pid) (*Dispatcher, error) {
 	d := deref(p.from)
 	if d == nil || p.kind == nil {
 		return nil, p.unusable()

@@ -39,7 +39,7 @@ func (d *Dispatcher) prepare(ctx context.Context, o *outgoing) *rpc.Failure {
 		return rpc.Interrupted(rpc.CauseOf(ctx), guarantee.NotExecuted, "before the call was made")
 	}
 
-	fail := o.join(ctx)
+	fail := d.join(ctx, o)
 
 	// An actor deduplicates by number only for a limited time, so no retry may come later.
 	isDeduplicatedByNumber := o.Level == guarantee.ExactlyOnce && o.CallID.Key == ""
@@ -78,17 +78,34 @@ func (o *outgoing) takeOptions(ctx context.Context) *rpc.Failure {
 	if !o.options.isSet {
 		return nil
 	}
-	return o.applyOptions()
+
+	fail := o.applyOptions()
+	if fail != nil && o.options.key != nil && isStep(ctx) {
+		return fail.WithCause(process.ErrNeedsKey) // for example, two calls share the context with the key
+	}
+	return fail
 }
 
 // join adds a call to the handler or the transaction that makes it, if there is one, and decides its task and its level.
-func (o *outgoing) join(ctx context.Context) (fail *rpc.Failure) {
+func (d *Dispatcher) join(ctx context.Context, o *outgoing) (fail *rpc.Failure) {
 	spec := o.Method
 	turn, scope := actor.Inside(ctx)
 	isNested := turn != nil || scope != nil
+	if isNested {
+		if fail := d.refuseOtherCluster(o, turn, scope); fail != nil {
+			return fail
+		}
+	}
+
+	isInStep := turn == nil && isStep(ctx)
+	if isInStep {
+		if fail := o.checkCallOfStep(ctx, scope); fail != nil {
+			return fail
+		}
+	}
 
 	if o.Task.Kind == link.TaskCall {
-		isOfStep := !isNested && isStep(ctx)
+		isOfStep := isInStep && !isNested
 		o.FromStep = isOfStep && !spec.OneWay && !spec.Streams
 		if isOfStep && o.target.showsWriteBehind {
 			o.Level = guarantee.ExactlyOnce // this stores a one-way call, too, and a node of the protocol before ignores FromStep
@@ -116,7 +133,7 @@ func (o *outgoing) join(ctx context.Context) (fail *rpc.Failure) {
 	return fail
 }
 
-// isStep reports whether a context that belongs to no transaction is that of the function of a workflow's step.
+// isStep reports whether a context that belongs to no turn is that of the function of a workflow's step.
 func isStep(ctx context.Context) bool { return process.AttemptID(ctx) != 0 }
 
 // levelOfTask returns the level of a request from outside of transactions that does not just run a method.

@@ -10,6 +10,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	adminv1 "github.com/cajun-go/cajun/gen/cajun/admin/v1"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/internal/sleep"
 	"github.com/cajun-go/cajun/link"
 	"github.com/cajun-go/cajun/runtime/actor"
@@ -44,9 +45,9 @@ const (
 
 // DeleteHome implements the API.
 func (h Homes) DeleteHome(ctx context.Context, r *adminv1.DeleteHomeRequest) (*adminv1.DeleteHomeResponse, error) {
-	if turn, scope := actor.Inside(ctx); turn != nil || scope != nil {
+	if _, isForeign := ctxowner.Foreign(ctx); isForeign || actor.IsInside(ctx) {
 		return nil, rpc.FailedPrecondition("nothing was deleted, because the deletion of a home cannot be part of a handler or of " +
-			"Atomically: delete it in a step of a process of another home, or outside of actors").Err()
+			"Atomically: delete it in a step of a process of another home, with its context, or outside of actors").Err()
 	}
 	w, err := h.walk(ctx, r)
 	if err != nil {

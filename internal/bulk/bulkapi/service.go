@@ -20,6 +20,7 @@ import (
 	"github.com/cajun-go/cajun/internal/admin/inspect"
 	"github.com/cajun-go/cajun/internal/bulk/export"
 	"github.com/cajun-go/cajun/internal/cluster/declared"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/internal/schema"
 	"github.com/cajun-go/cajun/internal/spec/protofile"
 	"github.com/cajun-go/cajun/internal/spec/rowspec"
@@ -81,8 +82,8 @@ func (s *Service) checkStore() error {
 
 // checkWrites refuses a change that the cluster cannot make now.
 func (s *Service) checkWrites(ctx context.Context) error {
-	if turn, scope := actor.Inside(ctx); turn != nil || scope != nil {
-		return refused("this cannot be part of a handler or of Atomically: do it outside of actors")
+	if _, isForeign := ctxowner.Foreign(ctx); isForeign || actor.IsInside(ctx) {
+		return refused("this cannot be part of a handler or of Atomically: do it outside of actors, or in a step with its context")
 	}
 	return s.checkStore()
 }

@@ -19,9 +19,6 @@ type Key struct{}
 // With returns a context in which Now returns the time of s.
 func With(ctx context.Context, s Source) context.Context { return context.WithValue(ctx, Key{}, s) }
 
-// IsIn reports whether ctx has a Source.
-func IsIn(ctx context.Context) bool { return ctx.Value(Key{}) != nil }
-
 // Now returns the time of the context's Source, or time.Now if it has none.
 func Now(ctx context.Context) time.Time {
 	if s, ok := ctx.Value(Key{}).(Source); ok {

@@ -61,6 +61,12 @@ func TestExamplesAfterUpgrade(t *testing.T) {
 for file in buf.yaml buf.gen.yaml; do
 	sed "s|{{.Module}}|$MODULE|" "$RELEASE/cmd/cajun/internal/scaffold/templates/$file.tmpl" >$file
 done
+# The upgrade steps for foreign contexts and for the calls of steps.
+sed -i.old '/rpc Report(/,/}/s/{internal: true}/{internal: true, delivery: DELIVERY_AT_LEAST_ONCE}/' proto/recipes/v1/heartbeat.proto
+sed -i.old 's|_ = key // a second closing.*|ctx = cajun.WithIdempotencyKey(ctx, key)|' recipes/tenant.go
+sed -i.old '/^func TestCallbackBeforeTheStepEnds/,/^}/{s/func(_ context.Context, _, token/func(ctx context.Context, key, token/
+	s/callBack(context.Background(),/callBack(cajun.WithIdempotencyKey(ctx, key),/
+}' recipes/callback_test.go
 go mod edit -tool=github.com/cajun-go/cajun/cmd/protoc-gen-cajun
 buf generate
 go build ./...

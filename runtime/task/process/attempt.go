@@ -10,6 +10,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/internal/goroutines"
 	"github.com/cajun-go/cajun/internal/seam"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
@@ -54,6 +55,7 @@ type attemptValue struct {
 	Attempt
 	id   uint64
 	step *Step
+	keys *usedKeys
 	// start is the message that has started the process.
 	start *statev1.Message
 }
@@ -93,7 +95,8 @@ func CallFrom(ctx context.Context) (rpc.Info, bool) {
 func (s *Step) withAttempt(ctx context.Context) context.Context {
 	r := s.Run
 	clock := s.Run.Process.Clock
-	a := attemptValue{Attempt: Attempt{Number: int(s.Row.GetFailures()) + 1}, id: r.Process.FirstNumber + r.Process.attempts.Add(1), step: s}
+	a := attemptValue{Attempt: Attempt{Number: int(s.Row.GetFailures()) + 1}, id: r.Process.FirstNumber + r.Process.attempts.Add(1), step: s,
+		keys: new(usedKeys)}
 	if a.Number > 1 {
 		a.Elapsed = time.Duration(max(0, clock.Now()-s.Row.GetBeganNanos()))
 	}
@@ -152,7 +155,7 @@ func (s *Step) Call(c Call) (value []byte, err error) {
 	m := r.Method.Spec
 	start := r.Row.GetMessage()
 	headers := start.GetHeaders()
-	ctx, cancel := context.WithTimeout(s.withAttempt(rpc.WithPrincipalOf(s.Context(), headers)), timeout)
+	ctx, cancel := context.WithTimeout(ctxowner.WithOwner(s.withAttempt(rpc.WithPrincipalOf(s.Context(), headers))), timeout)
 	defer cancel()
 	s.noteAttempt(ctx)
 	began := time.Now()
@@ -164,7 +167,7 @@ func (s *Step) Call(c Call) (value []byte, err error) {
 		span.EndWith(err)
 	}()
 	returned := make(chan outcome, 1)
-	go s.runFunc(returned, func() ([]byte, error) {
+	go s.runFunc(ctx, returned, func() ([]byte, error) {
 		s.noteGoroutine(ctx)
 		return s.runCode(ctx, seam.Step, func(ctx context.Context) ([]byte, error) { return c.Func(ctx, key) })
 	})
@@ -233,7 +236,7 @@ func (r *Run) keyAfter(start *statev1.Message, step string) string {
 }
 
 // runFunc runs the function of a step, and gives its place back. returned is the mark of its goroutine.
-func (s *Step) runFunc(returned chan<- outcome, f func() ([]byte, error)) {
+func (s *Step) runFunc(ctx context.Context, returned chan<- outcome, f func() ([]byte, error)) {
 	var o outcome
 	hasReturned := false
 	defer func() {
@@ -245,8 +248,18 @@ func (s *Step) runFunc(returned chan<- outcome, f func() ([]byte, error)) {
 		<-s.Run.Process.Places.steps
 		returned <- o
 	}()
-	goroutines.RunMarked(returned, func() { o.value, o.err = f() })
+	goroutines.RunMarked(returned, func() { o.value, o.err = s.runAsOwner(ctx, f) })
 	hasReturned = true
+}
+
+// runAsOwner calls f as the code of the Step or Turn that has got ctx.
+func (s *Step) runAsOwner(ctx context.Context, f func() ([]byte, error)) (value []byte, err error) {
+	sort := ctxowner.Step
+	if s.Kind == statev1.Step_KIND_TURN {
+		sort = ctxowner.Actor
+	}
+	ctxowner.Run(ctx, sort, func() { value, err = f() })
+	return value, err
 }
 
 var errExited = errors.New("it has ended its goroutine without a result")
@@ -262,7 +275,7 @@ func (s *Step) Judge(err error, isFinal bool) (result *statev1.Failure, end erro
 		return nil, fmt.Errorf("%s: %w", s.Name, err)
 	case IsFinal(err), isFinal, s.isDeadlockVictim(err):
 		return storedFailure(err), nil
-	case errors.Is(err, ErrTurnIsFull) && s.Kind == statev1.Step_KIND_TURN, errors.Is(err, ErrNeedsKey):
+	case errors.Is(err, ErrTurnIsFull) && s.Kind == statev1.Step_KIND_TURN, errors.Is(err, ErrNeedsKey), errors.Is(err, ErrForeignContext):
 		return nil, Mistake("%s: %w", s.Name, err)
 	}
 	return nil, nil
@@ -271,8 +284,11 @@ func (s *Step) Judge(err error, isFinal bool) (result *statev1.Failure, end erro
 // ErrTurnIsFull is the cause of a refusal because a turn has sent too many messages. Each further attempt would send them again.
 var ErrTurnIsFull = errors.New("the turn has sent too many messages")
 
-// ErrNeedsKey is the cause of a refusal because a step calls a process without an idempotency key. Each further attempt would do the same.
-var ErrNeedsKey = errors.New("the step calls a process without a key")
+// ErrNeedsKey is the cause of a refusal because a call of a step lacks an idempotency key of its own. Each further attempt would do the same.
+var ErrNeedsKey = errors.New("a call of the step lacks a key of its own")
+
+// ErrForeignContext is the cause of a refusal because code uses a context that is not its own. Each further attempt would do the same.
+var ErrForeignContext = errors.New("the context does not belong to the code")
 
 // RunTurn is one attempt of a Turn. It stores the result with the changes of the actor, and returns the row and the result. The error is
 // ErrCut if the step is cancelled, or errRevoked. Other errors are for Judge.

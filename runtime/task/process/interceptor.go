@@ -35,7 +35,10 @@ func (s *Step) intercept(ctx context.Context, f func(context.Context) ([]byte, e
 		return f(ctx)
 	}
 
-	run := &interception{function: f, gate: rpc.NewGate()}
+	run := &interception{gate: rpc.NewGate()}
+	run.function = func(passed context.Context) ([]byte, error) { // an interceptor may call it in another goroutine
+		return s.runAsOwner(ctx, func() ([]byte, error) { return f(passed) })
+	}
 	err := run.pass(ctx, node.StepInterceptors())
 	switch {
 	case IsMistake(run.failed): // a retry would only repeat the effect

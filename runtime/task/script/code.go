@@ -1,9 +1,11 @@
 package script
 
 import (
+	"context"
 	"runtime"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 )
 
 // This file has what the goroutines of the program call. They touch no state of the script, but send requests to its leader.
@@ -129,7 +131,7 @@ func (x *Script) runBranch(code Code) {
 		}
 		x.send(last)
 	}()
-	last.err = callCode(code)
+	ctxowner.Run(context.Background(), ctxowner.Workflow, func() { last.err = callCode(code) })
 	last.hasReturned = true
 }
 

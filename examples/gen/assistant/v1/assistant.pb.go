@@ -441,12 +441,12 @@ const file_assistant_v1_assistant_proto_rawDesc = "" +
 	"\breserved\x18\x02 \x03(\v2'.assistant.v1.BudgetState.ReservedEntryR\breserved\x1a;\n" +
 	"\rReservedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x012\x9b\x02\n" +
+	"\x05value\x18\x02 \x01(\rR\x05value:\x028\x012\x9d\x02\n" +
 	"\fConversation\x12A\n" +
 	"\x03Ask\x12\x16.assistant.v1.Question\x1a\x12.assistant.v1.Text\"\x0e\xb2\xfd\x1b\n" +
 	"\"\x02\x18\x068\x01X\x02`\x01\x126\n" +
-	"\x04Stop\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\x12<\n" +
-	"\x05Write\x12\x13.assistant.v1.Piece\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x020\x01\x128\n" +
+	"\x04Stop\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\x12>\n" +
+	"\x05Write\x12\x13.assistant.v1.Piece\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x010\x01\x128\n" +
 	"\x04Show\x12\x16.google.protobuf.Empty\x1a\x13.assistant.v1.Draft\"\x03\x90\x02\x01\x1a\x18\xda\xfd\x1b\x14\n" +
 	"\x12assistant.v1.Draft2W\n" +
 	"\n" +

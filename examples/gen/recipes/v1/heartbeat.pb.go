@@ -74,12 +74,12 @@ const file_recipes_v1_heartbeat_proto_rawDesc = "" +
 	"\x1arecipes/v1/heartbeat.proto\x12\n" +
 	"recipes.v1\x1a\x16cajun/v1/options.proto\x1a\x1bgoogle/protobuf/empty.proto\"\"\n" +
 	"\bProgress\x12\x16\n" +
-	"\x06frames\x18\x01 \x01(\x03R\x06frames2\xf0\x01\n" +
+	"\x06frames\x18\x01 \x01(\x03R\x06frames2\xf2\x01\n" +
 	"\n" +
 	"Conversion\x12E\n" +
 	"\x03Run\x12\x16.google.protobuf.Empty\x1a\x16.google.protobuf.Empty\"\x0e\xb2\xfd\x1b\n" +
-	"\x12\x04\b\xe0\xa8\x018\x01h\x02\x12>\n" +
-	"\x06Report\x12\x14.recipes.v1.Progress\x1a\x16.google.protobuf.Empty\"\x06\xb2\xfd\x1b\x020\x01\x12@\n" +
+	"\x12\x04\b\xe0\xa8\x018\x01h\x02\x12@\n" +
+	"\x06Report\x12\x14.recipes.v1.Progress\x1a\x16.google.protobuf.Empty\"\b\xb2\xfd\x1b\x04\b\x020\x01\x12@\n" +
 	"\vGetProgress\x12\x16.google.protobuf.Empty\x1a\x14.recipes.v1.Progress\"\x03\x90\x02\x01\x1a\x19\xda\xfd\x1b\x15\n" +
 	"\x13recipes.v1.ProgressB=Z;github.com/cajun-go/cajun/examples/gen/recipes/v1;recipesv1b\x06proto3"
 

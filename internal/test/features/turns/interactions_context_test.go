@@ -68,7 +68,7 @@ func TestSelfRefusesForeignContext(t *testing.T) {
 		})
 		time.Sleep(2 * time.Second)
 		w.want("witness", 0, "")
-		w.log.Want(w, "context that does not come from Cajun")
+		w.log.Want(w, "it has a foreign context")
 	})
 	withCells(t, "workflow", 1, func(w *cells) {
 		w.process = func(p *cajun.Process[*cell]) error {
@@ -115,8 +115,8 @@ func TestSelfAcceptsContextsOfNode(t *testing.T) {
 	})
 	withCells(t, "step", 1, func(w *cells) {
 		w.process = func(p *cajun.Process[*cell]) error {
-			return p.Step("step", func(ctx context.Context, _ string) error {
-				return errOf(seamsv1cajun.NewCellPid(p, "witness").Do(ctx, w.script(add(1))))
+			return p.Step("step", func(ctx context.Context, key string) error {
+				return errOf(seamsv1cajun.NewCellPid(p, "witness").Do(cajun.WithIdempotencyKey(ctx, key), w.script(add(1))))
 			})
 		}
 		w.check(w.cell("a").Flow(w.ctx, new(seamsv1.Script)))

@@ -142,11 +142,14 @@ func TestMaxRunningOfOneStopsNothing(t *testing.T) {
 // TestMaxRunningLetsStepsStartProcesses has a step that needs the place of its own method.
 func TestMaxRunningLetsStepsStartProcesses(t *testing.T) {
 	withCells(t, "", 1, func(w *cells) {
+		request := w.script(nil)
 		w.process = func(p *cajun.Process[*cell]) error {
 			if p.Key() == "last" {
 				return p.Turn("add", add(1))
 			}
-			return p.Step("start", func(ctx context.Context, _ string) error { return w.cell("last").Flow(ctx, w.script(nil)) })
+			return p.Step("start", func(ctx context.Context, key string) error {
+				return w.cell("last").Flow(cajun.WithIdempotencyKey(ctx, key), request)
+			})
 		}
 		w.many(3, func(w *cells, key string) error { return w.cell(key).Flow(w.ctx, w.script(nil)) })
 		w.want("last", 3, "")

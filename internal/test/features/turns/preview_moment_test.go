@@ -12,6 +12,7 @@ import (
 
 	"github.com/cajun-go/cajun"
 	"github.com/cajun-go/cajun/internal/extend"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun"
 	labv1 "github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/support/programs/dryrun/gen/v1/labv1cajun"
@@ -47,7 +48,8 @@ func TestPreviewWithoutStoreShowsOneMoment(t *testing.T) {
 		defer cancel()
 		_, err := cajun.Preview(ctx, s.Node(client), "sum", func(ctx context.Context) error {
 			a, errA := alice.Get(ctx, new(emptypb.Empty))
-			errPay := pay()
+			var errPay error
+			harness.Aside(func() { errPay = pay() })
 			b, errB := bob.Get(ctx, new(emptypb.Empty))
 			sum = a.GetCents() + b.GetCents()
 			return errors.Join(errA, errPay, errB)

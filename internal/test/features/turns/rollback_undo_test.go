@@ -418,7 +418,7 @@ func TestRefusedCommitLosesNoWrites(t *testing.T) {
 				w.expect(other, "", "map[]")
 			}
 			var once sync.Once
-			w.block = func(context.Context) { once.Do(func() { w.expect(other, "x", "map[x:1]") }) }
+			w.block = func(context.Context) { once.Do(func() { harness.Aside(func() { w.expect(other, "x", "map[x:1]") }) }) }
 			before := w.made.Load()
 			w.expect("a", "x call:"+other+": block", "map[first:1 x:1]")
 			w.expect("a", "after", "map[after:1 first:1 x:1]")

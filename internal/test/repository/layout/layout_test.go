@@ -43,7 +43,7 @@ const basics = "basics"
 // groups lists all folders. A group imports only groups above it, so that data flows one way.
 var groups = []group{
 	{basics, []string{"proto", "gen", "guarantee", "member", "internal/spec",
-		"internal/admin/errorsort", "internal/admin/homeclient", "internal/admin/processview", "internal/bulk/patch",
+		"internal/admin/errorsort", "internal/admin/homeclient", "internal/admin/processview", "internal/bulk/patch", "internal/ctxowner",
 		"internal/budget", "internal/digest", "internal/ended", "internal/protocopy", "internal/goroutineid", "internal/goroutines", "internal/hosts",
 		"internal/inflight", "internal/input", "internal/invariant", "internal/mono", "internal/nanos", "internal/protocol", "internal/readonly",
 		"internal/seam", "internal/seldom", "internal/servertls", "internal/sessionid", "internal/sleep", "internal/sorted", "internal/stall"}, nil},

@@ -46,6 +46,9 @@ var reachIntoGo = map[string][]string{
 	// The replay refuses steps outside of its own goroutines, and during a panic.
 	"runtime/task/script/code.go": {frames},
 
+	// A request with a foreign context is refused. Only return addresses are compared.
+	"internal/ctxowner/stack.go": {frames},
+
 	// Old generated code does not list the methods of its Pids.
 	"runtime/dispatch/capture_fallback.go": {frames},
 

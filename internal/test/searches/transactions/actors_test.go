@@ -18,6 +18,7 @@ import (
 	"github.com/cajun-go/cajun"
 	historiesv1 "github.com/cajun-go/cajun/internal/test/searches/transactions/gen/v1"
 	"github.com/cajun-go/cajun/internal/test/searches/transactions/gen/v1/historiesv1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 // A workload is what the clients and the actors of one history share.
@@ -238,7 +239,8 @@ func (a *actor) runStep(ctx context.Context, s, plan *step) (view, error) {
 func (a *actor) runCall(handler context.Context, s, plan *step) (view, error) {
 	ctx, cancel := limit(handler, s)
 	defer cancel()
-	if a.settings.Sabotage && s.Do == doLook {
+	isSabotaged := a.settings.Sabotage && s.Do == doLook
+	if isSabotaged {
 		outside := context.Background()
 		if self, isActor := a.self.(*cajun.Self); isActor {
 			outside = self.Context()
@@ -251,7 +253,13 @@ func (a *actor) runCall(handler context.Context, s, plan *step) (view, error) {
 	if plan.Parallel {
 		send = a.sendBeside
 	}
-	reply, err := send(ctx, s, r)
+	var reply *historiesv1.Reply
+	var err error
+	if isSabotaged { // only another goroutine can leave a function of Atomically
+		harness.Aside(func() { reply, err = send(ctx, s, r) })
+	} else {
+		reply, err = send(ctx, s, r)
+	}
 	if isStopped(err) {
 		a.stopped.Add(1)
 	}

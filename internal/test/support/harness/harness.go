@@ -100,3 +100,14 @@ func UseDefaultCollector(b *testing.B) {
 	before := debug.SetGCPercent(100)
 	b.Cleanup(func() { debug.SetGCPercent(before) })
 }
+
+// Aside calls f in another goroutine, and waits for it. So a handler, a step or a function of Atomically can play a second client, whose
+// context would be refused in its own goroutine.
+func Aside(f func()) {
+	done := make(chan struct{})
+	go func() {
+		defer close(done)
+		f()
+	}()
+	<-done
+}

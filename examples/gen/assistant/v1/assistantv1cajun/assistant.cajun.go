@@ -45,11 +45,11 @@ type Conversation interface {
 	// commits.
 	Stop(context.Context, *emptypb.Empty) (*emptypb.Empty, error)
 
-	// Write adds a piece to the draft.
+	// Write adds a piece to the draft. If it fails, the next attempt of the step begins a new draft.
 	//
-	// Delivery: exactly once. The runtime retries the call until it gets an answer
-	// or the deadline passes. The handler may run several times, but only one run
-	// commits.
+	// Delivery: at most once. The runtime never retries a call that may have been
+	// executed. A call from a handler does not belong to that handler's
+	// transaction.
 	Write(context.Context, *assistantv1.Piece) (*emptypb.Empty, error)
 
 	// Show handles calls of the method assistant.v1.Conversation.Show.
@@ -121,7 +121,7 @@ func (p ConversationPid) Stop(ctx context.Context, req *emptypb.Empty) (*emptypb
 	return conversation_Stop.Call(ctx, p.Pid, req)
 }
 
-// Write calls [Conversation.Write] with exactly-once delivery.
+// Write calls [Conversation.Write] with at-most-once delivery.
 func (p ConversationPid) Write(ctx context.Context, req *assistantv1.Piece) (*emptypb.Empty, error) {
 	return conversation_Write.Call(ctx, p.Pid, req)
 }
@@ -172,7 +172,7 @@ var (
 			"assistant.v1.Conversation":        "Conversation answers one question at a time.",
 			"assistant.v1.Conversation.Ask":    "Ask replies with the whole answer. Watch Show to see it grow.",
 			"assistant.v1.Conversation.Stop":   "Stop cancels the questions that have no answer yet.",
-			"assistant.v1.Conversation.Write":  "Write adds a piece to the draft.",
+			"assistant.v1.Conversation.Write":  "Write adds a piece to the draft. If it fails, the next attempt of the step begins a new draft.",
 			"assistant.v1.Question.max_tokens": "The answer costs at most this many tokens.",
 			"assistant.v1.Question.user":       "A real program takes the user from the principal of the call.",
 		},
@@ -185,7 +185,7 @@ var (
 		OldestVersion: 1,
 	})
 	conversation_Stop  = cajun.NewMethod[*emptypb.Empty, *emptypb.Empty](conversationKind, "Stop", cajun.MethodOptions{})
-	conversation_Write = cajun.NewMethod[*assistantv1.Piece, *emptypb.Empty](conversationKind, "Write", cajun.MethodOptions{})
+	conversation_Write = cajun.NewMethod[*assistantv1.Piece, *emptypb.Empty](conversationKind, "Write", cajun.MethodOptions{Delivery: guarantee.AtMostOnce})
 	conversation_Show  = cajun.NewMethod[*emptypb.Empty, *assistantv1.Draft](conversationKind, "Show", cajun.MethodOptions{NoSideEffects: true})
 )
 

@@ -38,9 +38,8 @@ type Conversion interface {
 
 	// Report handles calls of the method recipes.v1.Conversion.Report.
 	//
-	// Delivery: exactly once. The runtime retries the call until it gets an answer
-	// or the deadline passes. The handler may run several times, but only one run
-	// commits.
+	// Delivery: at least once. The runtime retries the call until it gets an
+	// answer or the deadline passes. The handler may run several times.
 	Report(context.Context, *recipesv1.Progress) (*emptypb.Empty, error)
 
 	// GetProgress handles calls of the method recipes.v1.Conversion.GetProgress.
@@ -105,7 +104,7 @@ func (p ConversionPid) Run(ctx context.Context, req *emptypb.Empty) error {
 	return conversion_Run.Send(ctx, p.Pid, req)
 }
 
-// Report calls [Conversion.Report] with exactly-once delivery.
+// Report calls [Conversion.Report] with at-least-once delivery.
 func (p ConversionPid) Report(ctx context.Context, req *recipesv1.Progress) (*emptypb.Empty, error) {
 	return conversion_Report.Call(ctx, p.Pid, req)
 }
@@ -158,7 +157,7 @@ var (
 		Timeout:  6 * time.Hour,
 		Once:     cajun.OnceEver,
 	})
-	conversion_Report      = cajun.NewMethod[*recipesv1.Progress, *emptypb.Empty](conversionKind, "Report", cajun.MethodOptions{})
+	conversion_Report      = cajun.NewMethod[*recipesv1.Progress, *emptypb.Empty](conversionKind, "Report", cajun.MethodOptions{Delivery: guarantee.AtLeastOnce})
 	conversion_GetProgress = cajun.NewMethod[*emptypb.Empty, *recipesv1.Progress](conversionKind, "GetProgress", cajun.MethodOptions{NoSideEffects: true})
 )
 
