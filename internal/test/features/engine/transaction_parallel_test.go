@@ -395,7 +395,8 @@ func TestPreviewLosesLock(t *testing.T) {
 		})
 		err := s.preview(func(ctx context.Context, from cajun.Caller) error {
 			x, errA := s.read(ctx, from, a, nil)
-			errTransfer := transfer()
+			var errTransfer error
+			harness.Aside(func() { errTransfer = transfer() })
 			y, errB := s.read(ctx, from, b, nil)
 			sum.Store(x + y)
 			return errors.Join(errA, errTransfer, errB)

@@ -13,6 +13,7 @@ import (
 	"github.com/cajun-go/cajun/guarantee"
 	probev1 "github.com/cajun-go/cajun/internal/test/support/gen/probe/v1"
 	"github.com/cajun-go/cajun/internal/test/support/gen/probe/v1/probev1cajun"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 	"github.com/cajun-go/cajun/runtime/actor"
 	"github.com/cajun-go/cajun/state"
 	"github.com/cajun-go/cajun/state/memstate"
@@ -374,7 +375,7 @@ func TestOneWayCallRunsAgain(t *testing.T) {
 				_, err := s.read(ctx, from, price, nil)
 				runs++
 				if runs == 1 {
-					err = errors.Join(err, s.addAfter(0, price, 1)())
+					harness.Aside(func() { err = errors.Join(err, s.addAfter(0, price, 1)()) })
 				}
 				return errors.Join(err, counterFrom(from, "sink").NoteOnce(ctx, &probev1.AddRequest{}))
 			})
