@@ -109,7 +109,9 @@ func (e *endpoint) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 	got := httptest.NewRequest(r.Method, r.URL.String(), bytes.NewReader(body))
 	got.Header = r.Header
-	answer := serve(e.handler, got)
+	answers := make(chan *httptest.ResponseRecorder)
+	go func() { answers <- serve(e.handler, got) }() // a server is no part of the step that sends
+	answer := <-answers
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	if id := r.Header.Get("Webhook-Id"); !slices.Contains(e.ids, id) {

@@ -73,7 +73,7 @@ func returnAddresses() (code uintptr, digits [base]uintptr) {
 
 // read returns the number of the innermost spell in the stack of the caller.
 func read() (number uint64, isFound bool) {
-	var few [32]uintptr
+	var few [64]uintptr
 	for callers := few[:]; ; callers = make([]uintptr, 4*len(callers)) {
 		n := runtime.Callers(2, callers)
 		at := slices.Index(callers[:n], inCode)

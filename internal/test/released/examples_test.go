@@ -67,6 +67,8 @@ sed -i.old 's|_ = key // a second closing.*|ctx = cajun.WithIdempotencyKey(ctx, 
 sed -i.old '/^func TestCallbackBeforeTheStepEnds/,/^}/{s/func(_ context.Context, _, token/func(ctx context.Context, key, token/
 	s/callBack(context.Background(),/callBack(cajun.WithIdempotencyKey(ctx, key),/
 }' recipes/callback_test.go
+sed -i.old 's/answer := serve(e.handler, got)/as := make(chan *httptest.ResponseRecorder); go func() { as <- serve(e.handler, got) }(); answer := <-as/' \
+	recipes/webhook_test.go
 go mod edit -tool=github.com/cajun-go/cajun/cmd/protoc-gen-cajun
 buf generate
 go build ./...
