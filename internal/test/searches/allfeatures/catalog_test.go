@@ -48,8 +48,8 @@ type parts struct {
 	kinds []func(*cajun.Kind)
 	// constructors and activators run in the constructor and in OnActivate of each actor. passivator is nil, or OnPassivate of the desks.
 	constructors []func(*actor)
-	activators []func(context.Context, *actor)
-	passivator func(context.Context, *actor) error
+	activators   []func(context.Context, *actor)
+	passivator   func(context.Context, *actor) error
 	// steps draw a step for a plan, or return nil if the draft has no room for it. See addStep.
 	steps []func(draft) *step
 	// operations are what clients do. See addOperation.

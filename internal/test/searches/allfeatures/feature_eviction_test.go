@@ -1,8 +1,8 @@
 package allfeatures
 
 import (
-	"maps"
 	"context"
+	"maps"
 	"math/rand/v2"
 	"strings"
 	"sync"
@@ -59,8 +59,8 @@ func (catalog) Eviction() feature {
 
 // A gauge replaces the measurement of the memory, which would depend on other tests.
 type gauge struct {
-	w      *history
-	mu     sync.Mutex
+	w  *history
+	mu sync.Mutex
 	// actors has the context of the latest instance of each actor.
 	actors map[string]context.Context
 	cycles uint64

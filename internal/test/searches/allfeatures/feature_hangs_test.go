@@ -16,6 +16,7 @@ import (
 	"github.com/cajun-go/cajun/internal/extend"
 	"github.com/cajun-go/cajun/internal/simulation/faults"
 	"github.com/cajun-go/cajun/internal/sleep"
+	"github.com/cajun-go/cajun/internal/test/support/harness"
 )
 
 const (
@@ -98,7 +99,7 @@ func (h *hang) block(ctx context.Context, hasOperator bool) {
 	answers := false
 	for began := time.Now(); !answers && time.Since(began) < 7*time.Minute; time.Sleep(time.Second) {
 		q := &request{way: wayDo, to: r.key, plan: c.planOf(), hasTimeout: true}
-		answers = call(context.Background(), c, q) == nil
+		harness.Aside(func() { answers = call(context.Background(), c, q) == nil })
 	}
 	w.locked(func() {
 		w.expect(hangEnds, answers, "%v still blocks its actor", r)

@@ -1,8 +1,8 @@
 package allfeatures
 
 import (
-	"errors"
 	"context"
+	"errors"
 	"math/rand/v2"
 	"slices"
 	"sync/atomic"
