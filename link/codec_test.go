@@ -99,7 +99,7 @@ func TestCodecKnowsEveryField(t *testing.T) {
 			CallID: guarantee.CallID{Session: "s", Sequence: 1, Key: "k"}, Level: 1, Hops: 1, Client: link.Client{Untimed: true, Crowded: true},
 			Chain: []string{"c"}, Headers: map[string]string{"a": "b"}, FromStep: true,
 		},
-		Watermark: 1, OpenBelow: []uint64{1}, Timeout: 1, Payload: []byte{1}, Task: &link.Task{Kind: 1, Name: "n", After: 1, Every: 1, Sequence: 1, Due: 1, Calendar: "c", Apart: true, HoldsMany: true, Awaited: true, Sender: 1},
+		Watermark: 1, OpenBelow: []uint64{1}, Timeout: 1, Payload: []byte{1}, Task: &link.Task{Kind: 1, Name: "n", After: 1, Every: 1, Sequence: 1, Due: 1, Calendar: "c", Apart: true, HoldsMany: true, Awaited: true, Sender: 1, Operation: 1},
 		Stream: true, StreamTimeout: 1,
 	}}
 	response := link.Frame{Response: &link.Response{

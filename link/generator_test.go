@@ -63,7 +63,7 @@ func (g generator) frame() link.Frame {
 			Stream: g.flag(), StreamTimeout: time.Duration(g.number()),
 		}
 		if g.flag() {
-			r.Task = &link.Task{Kind: link.TaskKind(g.IntN(8)), Name: g.text(), After: time.Duration(g.number()), Every: time.Duration(g.number()), Sequence: g.number(), Due: int64(g.number()), Calendar: g.text(), Apart: g.IntN(2) == 0, HoldsMany: g.IntN(2) == 0, Awaited: g.IntN(2) == 0, Sender: g.number()}
+			r.Task = &link.Task{Kind: link.TaskKind(g.IntN(8)), Name: g.text(), After: time.Duration(g.number()), Every: time.Duration(g.number()), Sequence: g.number(), Due: int64(g.number()), Calendar: g.text(), Apart: g.IntN(2) == 0, HoldsMany: g.IntN(2) == 0, Awaited: g.IntN(2) == 0, Sender: g.number(), Operation: uint32(g.number())}
 		}
 		for range g.IntN(4) {
 			r.Chain = append(r.Chain, g.text())
@@ -148,7 +148,7 @@ func toProto(f link.Frame) *linkv1.Batch {
 			Headers: r.Headers, Stream: r.Stream, StreamTimeoutNanos: int64(r.StreamTimeout),
 		}
 		if e := r.Task; e != nil {
-			m.Task = &linkv1.Task{Kind: linkv1.Task_Kind(e.Kind), Name: e.Name, AfterNanos: int64(e.After), EveryNanos: int64(e.Every), Sequence: e.Sequence, DueNanos: e.Due, Calendar: e.Calendar, Apart: e.Apart, HoldsMany: e.HoldsMany, Awaited: e.Awaited, Sender: e.Sender}
+			m.Task = &linkv1.Task{Kind: linkv1.Task_Kind(e.Kind), Name: e.Name, AfterNanos: int64(e.After), EveryNanos: int64(e.Every), Sequence: e.Sequence, DueNanos: e.Due, Calendar: e.Calendar, Apart: e.Apart, HoldsMany: e.HoldsMany, Awaited: e.Awaited, Sender: e.Sender, Operation: e.Operation}
 		}
 		return &linkv1.Batch{Requests: []*linkv1.Request{m}}
 	case f.Response != nil:

@@ -178,6 +178,11 @@ func (r *Run) waitingNames() string {
 // interceptUsers has the points of the calls that the client makes.
 func (r *Run) interceptUsers(next cajun.Invoker) cajun.Invoker {
 	return func(ctx context.Context, c cajun.Call, req proto.Message) (proto.Message, error) {
+		switch c.Operation {
+		case rpc.WorkflowStatus.String(), rpc.WorkflowWait.String(), rpc.WorkflowResult.String():
+			return next(ctx, c, req) // scenarios only observe with these
+		}
+
 		o := r.originOf(ctx)
 		isWrite := mayWrite(c)
 		if c.Method == rpc.TaskMethodName {

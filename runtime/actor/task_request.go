@@ -23,7 +23,7 @@ func (d *durable) answerRequest(c *call) rpc.Result {
 	a := d.activation
 	kind := c.task.Kind
 	request := a.shard.kind.requests[kind]
-	if namesTimer := kind.SetsTimer() || kind == link.TaskUnschedule || request.IsOfTimer; namesTimer {
+	if a.shard.kind.namesTimer(kind) {
 		if err := d.readTimer(c.task.Name); err != nil {
 			return rpc.Failed(unreadTimer(err))
 		}
@@ -94,8 +94,18 @@ func (d *durable) changeForOperator(c *call, request feature.Request, w journal.
 
 // asRequest describes the call for a feature.
 func (c *call) asRequest() feature.Call {
+	return feature.Call{Task: c.task, ID: c.idString(), Payload: c.asPayload()}
+}
+
+// asPayload returns what a request of the engine encloses.
+func (c *call) asPayload() []byte {
 	m, _ := c.req.(*statev1.Message)
-	return feature.Call{Task: c.task, ID: c.idString(), Payload: m.GetPayload()}
+	return m.GetPayload()
+}
+
+// namesTimer reports whether the Name of a task is that of a timer.
+func (k *Hosted) namesTimer(task link.TaskKind) bool {
+	return task.SetsTimer() || task == link.TaskUnschedule || k.requests[task].IsOfTimer
 }
 
 // foundReply returns the encoded reply to a request that deletes or changes something. found is true if there was anything.

@@ -107,6 +107,8 @@ func (e *effects) add(c *call, o *rpc.Call, m *statev1.Message) *rpc.Failure {
 		}
 		return fail
 	}
+
+	m.Operation = o.Task.Operation
 	d.participant.Lock()
 	tooLarge := tasks.RoomForMessage(m)
 	tooMany := tasks.RoomToSend(m, e.countSent())
@@ -226,6 +228,7 @@ func (s *Shard) Send(d *outbox.Delivery) *attempt.Failure {
 		Task: link.Task{
 			Kind: link.TaskKind(m.GetTask()), Name: m.GetTimer(), Every: time.Duration(m.GetEveryNanos()), Due: m.GetDueNanos(),
 			Calendar: m.GetCalendar(), Apart: attempt.IsAlone(d.Retry), HoldsMany: d.HoldsMany, Sender: outbox.SenderNumber(d.Sender),
+			Operation: m.GetOperation(),
 		},
 		Payload: m.GetPayload(), Repeat: d.Repeat, IsOwn: d.IsOwn,
 	}

@@ -157,6 +157,7 @@ func (c *call) noteTask(e *effects, m *statev1.Message, task link.Task) {
 	}
 
 	previewed := &linkv1.ShownTask{Message: proto.CloneOf(m)}
+	previewed.Message.Operation = 0 // it says nothing about the effect, and must not change its ID
 	previewed.Message.Version = 0
 	if task.Kind == link.TaskSchedule && task.Due == 0 {
 		previewed.Message.DueNanos = 0

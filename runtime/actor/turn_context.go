@@ -82,10 +82,13 @@ func TurnFrom(ctx context.Context) *Turn {
 	return t
 }
 
-// CallFrom returns the call that a handler runs for. It returns false outside of handlers.
+// CallFrom returns the call that a handler or an inbound interceptor runs for. It returns false elsewhere.
 func CallFrom(ctx context.Context) (rpc.Info, bool) {
 	if t := TurnFrom(ctx); t != nil && t.call.sort() != hookTurn {
 		return t.call.info(), true
+	}
+	if run, isScreened := ctx.Value(screeningKey{}).(*screening); isScreened {
+		return run.info, true
 	}
 	return rpc.Info{}, false
 }

@@ -56,8 +56,12 @@ func (run *interception) pass(ctx context.Context, interceptors rpc.Invoker) (pr
 	return interceptors(ctx, info, run.call.req)
 }
 
-// invokeHandler is the innermost inbound invoker. It runs the handler.
+// invokeHandler is the innermost inbound invoker. It runs the handler, or approves an operation.
 func invokeHandler(ctx context.Context, i rpc.Info, req proto.Message) (proto.Message, error) {
+	if operation, isScreened := i.Origin.(*screening); isScreened {
+		return operation.approve(), nil
+	}
+
 	run := i.Origin.(*interception)
 	if fail := run.gate.Enter(); fail != nil {
 		return nil, fail.Err()

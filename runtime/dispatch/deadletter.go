@@ -193,7 +193,7 @@ func Ask(ctx context.Context, from Caller, kind, key string, task link.TaskKind,
 
 func deadLetterTask(ctx context.Context, from Caller, kind, key string, task link.Task, payload []byte) (*statev1.DeadList, error) {
 	k := &rpc.Kind{Name: kind}
-	reply, err := NewPid(from, k, key).invokeTask(ctx, rpc.TaskMethod(k), &statev1.Message{Payload: payload}, task)
+	reply, err := NewPid(from, k, key).invokeTask(ctx, rpc.TaskMethod(k), &statev1.Message{Payload: payload}, task, "")
 	if err != nil {
 		return nil, err
 	}

@@ -85,8 +85,8 @@ func (d *Dispatcher) runInterceptors(ctx context.Context, run *interception, ori
 	defer cancel()
 	o.OwnDeadline = false
 
-	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Level: o.Level,
-		Peer: d.Session.ID(), Values: o.Headers, Origin: run}
+	info := rpc.Info{Kind: o.Method.Kind.Name, Key: o.Key, Method: o.Method.Name, Operation: rpc.OperationOf(o.Task).String(),
+		Name: o.operand, Level: o.Level, Peer: d.Session.ID(), Values: o.Headers, Origin: run}
 	return d.outbound(ctx, info, o.Request)
 }
 
@@ -142,6 +142,10 @@ func (d *Dispatcher) invokeRemote(ctx context.Context, c rpc.Info, req proto.Mes
 // All their repeats have one ID.
 func (d *Dispatcher) numberOnce(ctx context.Context, run *interception) *rpc.Failure {
 	if run.passedOn {
+		return nil
+	}
+	if run.call.perform != nil { // it numbers its own requests
+		run.passedOn = true
 		return nil
 	}
 	fail := d.number(ctx, &run.call)

@@ -36,6 +36,9 @@ type outgoing struct {
 	audience *actor.Audience
 	// child is nil unless the call starts the child of a process.
 	child *childStart
+	// operand is the name of the workflow, timer or queue of an operation. perform takes the place of its request, or is nil.
+	operand string
+	perform performer
 	// sequencer numbers the calls of the caller, which is the node, or a shard for a stored message.
 	sequencer *outbox.Sequencer
 	options   callOptions

@@ -99,12 +99,14 @@ func (d *Dispatcher) callProcess(ctx context.Context, o *outgoing) rpc.Result {
 
 // AskActor brings an encoded request of the engine to an actor, and returns the reply. No outbound interceptor sees it.
 func (d *Dispatcher) AskActor(ctx context.Context, to rpc.ActorID, task link.TaskKind, request []byte) (*statev1.DeadList, *rpc.Failure) {
-	return d.ask(ctx, &rpc.Kind{Name: to.Kind}, to.Key, link.Task{Kind: task}, request)
+	return d.ask(ctx, &rpc.Kind{Name: to.Kind}, to.Key, link.Task{Kind: task}, request, nil)
 }
 
-// ask is AskActor for a task with arguments.
-func (d *Dispatcher) ask(ctx context.Context, kind *rpc.Kind, key string, task link.Task, request []byte) (*statev1.DeadList, *rpc.Failure) {
-	o := new(outgoing)
+// ask is AskActor for a task with arguments and headers.
+func (d *Dispatcher) ask(ctx context.Context, kind *rpc.Kind, key string, task link.Task, request []byte, headers map[string]string) (
+	*statev1.DeadList, *rpc.Failure,
+) {
+	o := &outgoing{options: callOptions{isSet: len(headers) > 0, headers: headers}}
 	defer o.release()
 	o.Method = rpc.TaskMethod(kind)
 	o.Key = key
@@ -143,7 +145,7 @@ func Cancel(ctx context.Context, method any) error {
 		q.CallKeys = []string{key.key, rpc.GatewayKey(Principal(ctx), key.key)}
 	}
 	q.Method = queueName(Queue{c.pid, c.spec})
-	_, err := c.pid.invokeTask(ctx, rpc.TaskMethod(c.spec.Kind), process.TaskRequest(q), link.Task{Kind: link.TaskChildRequest})
+	_, err := c.pid.operate(ctx, rpc.WorkflowCancel.Task(""), c.spec.Name, process.TaskRequest(q))
 	return err
 }
 

@@ -85,17 +85,28 @@ func (p Process) Status(ctx context.Context) (*statev1.ProcessStatus, error) {
 	if err != nil {
 		return nil, err
 	}
+
+	var status *statev1.ProcessStatus
 	if actor.IsInside(ctx) {
-		status, fail := actor.OwnProcessStatus(ctx, to.ActorID, p.method)
-		return status, fail.Err()
+		err = d.performInTurn(ctx, p.pid, rpc.WorkflowStatus, p.method.Name, func() (fail *rpc.Failure) {
+			status, fail = actor.OwnProcessStatus(ctx, to.ActorID, p.method)
+			return fail
+		})
+	} else {
+		err = d.perform(ctx, p.pid, rpc.WorkflowStatus, p.method.Name, func(ctx context.Context, headers map[string]string) (fail *rpc.Failure) {
+			status, fail = d.askProcess(ctx, p.pid.kind, to, inquiry{operation: rpc.WorkflowStatus, headers: headers}, 0)
+			return fail
+		})
 	}
-	status, fail := d.askProcess(ctx, p.pid.kind, to, 0, 0)
-	return status, fail.Err()
+	if err != nil {
+		return nil, err
+	}
+	return status, nil
 }
 
 // Wait returns nil when the process has completed, and otherwise why it has not.
 func (p Process) Wait(ctx context.Context) error {
-	_, err := p.wait(ctx)
+	_, err := p.wait(ctx, rpc.WorkflowWait)
 	return err
 }
 
@@ -105,7 +116,7 @@ func (p Process) Result(ctx context.Context) (proto.Message, error) {
 		return nil, rpc.FailedPrecondition("%s keeps no result, because it lacks the option once: add it, or call the method with an "+
 			"idempotency key", p.method.Path()).Err()
 	}
-	status, err := p.wait(ctx)
+	status, err := p.wait(ctx, rpc.WorkflowResult)
 	if err != nil {
 		return nil, err
 	}
@@ -113,7 +124,7 @@ func (p Process) Result(ctx context.Context) (proto.Message, error) {
 	return r.Message, r.Fail.Err()
 }
 
-func (p Process) wait(ctx context.Context) (*statev1.ProcessStatus, error) {
+func (p Process) wait(ctx context.Context, op rpc.Operation) (*statev1.ProcessStatus, error) {
 	d, to, err := resolveProcess(ctx, p)
 	if err != nil {
 		return nil, err
@@ -123,11 +134,15 @@ func (p Process) wait(ctx context.Context) (*statev1.ProcessStatus, error) {
 			"wait in a step or outside of actors, or use Status", p.method.Path()).Err()
 	}
 
-	status, fail := d.awaitProcess(ctx, p.pid.kind, to, 0)
-	if fail == nil {
-		fail = failureIn(status, p.method)
-	}
-	return status, fail.Err()
+	var status *statev1.ProcessStatus
+	err = d.perform(ctx, p.pid, op, p.method.Name, func(ctx context.Context, headers map[string]string) (fail *rpc.Failure) {
+		status, fail = d.awaitProcess(ctx, p.pid.kind, to, inquiry{operation: op, headers: headers})
+		if fail != nil {
+			return fail
+		}
+		return failureIn(status, p.method)
+	})
+	return status, err
 }
 
 // awaitEarlier gives a call whose start was dropped the result of an earlier process. Like any caller, it waits while that is stopped.
@@ -135,7 +150,7 @@ func (d *Dispatcher) awaitEarlier(ctx context.Context, o *outgoing, number uint6
 	ctx = o.withDeadline(ctx)
 	to := processTarget{o.ActorID, o.MethodName()}
 	for {
-		status, fail := d.awaitProcess(ctx, o.Method.Kind, to, number)
+		status, fail := d.awaitProcess(ctx, o.Method.Kind, to, inquiry{number: number})
 		if fail != nil {
 			return rpc.Failed(fail.WithOutcome(guarantee.MaybeExecuted)) // as for the call that has started it
 		}
@@ -151,8 +166,17 @@ func (d *Dispatcher) awaitEarlier(ctx context.Context, o *outgoing, number uint6
 	}
 }
 
-// awaitProcess returns the first status of a process that needs no wait. With the number 0, that is the latest process.
-func (d *Dispatcher) awaitProcess(ctx context.Context, kind *rpc.Kind, to processTarget, number uint64) (*statev1.ProcessStatus, *rpc.Failure) {
+// inquiry is a request for the status of a process.
+type inquiry struct {
+	// number is that of the process, or 0 for the latest one.
+	number uint64
+	// operation and headers are for the inbound interceptors. They are empty if the caller has passed these already.
+	operation rpc.Operation
+	headers   map[string]string
+}
+
+// awaitProcess returns the first status of a process that needs no wait.
+func (d *Dispatcher) awaitProcess(ctx context.Context, kind *rpc.Kind, to processTarget, q inquiry) (*statev1.ProcessStatus, *rpc.Failure) {
 	if process.IsStepOf(ctx, to.ActorID, to.method) {
 		return nil, rpc.FailedPrecondition("a step cannot wait for a workflow of its own actor and method, because that could be " +
 			"its own: use another actor or method")
@@ -160,7 +184,7 @@ func (d *Dispatcher) awaitProcess(ctx context.Context, kind *rpc.Kind, to proces
 
 	for polls := 0; ; polls++ {
 		poll, cancel := context.WithTimeout(ctx, pollTimeout)
-		status, fail := d.askProcess(poll, kind, to, number, pollTime)
+		status, fail := d.askProcess(poll, kind, to, q, pollTime)
 		hasTimedOut := sleep.IsOver(poll)
 		cancel()
 
@@ -171,7 +195,7 @@ func (d *Dispatcher) awaitProcess(ctx context.Context, kind *rpc.Kind, to proces
 			<-ctx.Done() // its cause may follow its deadline by a moment
 			return nil, rpc.Interrupted(rpc.CauseOf(ctx), guarantee.MaybeExecuted, "while it waited for the end of a workflow, which goes on")
 		case fail == nil:
-			number = status.GetNumber()
+			q = inquiry{number: status.GetNumber()}
 		case !hasTimedOut:
 			return nil, fail
 		}
@@ -182,8 +206,9 @@ func (d *Dispatcher) awaitProcess(ctx context.Context, kind *rpc.Kind, to proces
 }
 
 // askProcess makes one request. If wait is not 0, the actor's node holds the answer about an open process back for that time at most.
-func (d *Dispatcher) askProcess(ctx context.Context, kind *rpc.Kind, to processTarget, number uint64, wait time.Duration) (*statev1.ProcessStatus, *rpc.Failure) {
-	reply, fail := d.ask(ctx, kind, to.Key, link.Task{Kind: link.TaskReadProcess, Name: to.method, Sequence: number, After: wait}, nil)
+func (d *Dispatcher) askProcess(ctx context.Context, kind *rpc.Kind, to processTarget, q inquiry, wait time.Duration) (*statev1.ProcessStatus, *rpc.Failure) {
+	task := link.Task{Kind: link.TaskReadProcess, Name: to.method, Sequence: q.number, After: wait, Operation: uint32(q.operation)}
+	reply, fail := d.ask(ctx, kind, to.Key, task, nil, q.headers)
 	return reply.GetProcess(), fail
 }
 

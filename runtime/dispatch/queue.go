@@ -54,7 +54,12 @@ func queueOf(method any, f func(context.Context) error) Queue {
 	return Queue{c.pid, c.spec}
 }
 
-// Status describes the queue.
+// Operate reads or changes the queue for the program.
+func (q Queue) Operate(ctx context.Context, op rpc.Operation) (*statev1.DeadList, error) {
+	return q.Request(ctx, op.Task(""), nil)
+}
+
+// Status describes the queue for an operator.
 func (q Queue) Status(ctx context.Context) (*statev1.QueueStatus, error) {
 	reply, err := q.Request(ctx, link.Task{Kind: link.TaskReadQueue}, nil)
 	return reply.GetQueue(), err
@@ -73,9 +78,7 @@ func (q Queue) Request(ctx context.Context, task link.Task, payload []byte) (*st
 		return nil, noQueue()
 	}
 	task.Name = queueName(q)
-	reply, err := q.pid.invokeTask(ctx, rpc.TaskMethod(q.pid.kind), &statev1.Message{Payload: payload}, task)
-	list, _ := reply.(*statev1.DeadList)
-	return list, err
+	return q.pid.operate(ctx, task, q.method.Name, &statev1.Message{Payload: payload})
 }
 
 // SetLimits adds the limits of the queue to the turn of its actor that ctx belongs to.
@@ -88,7 +91,13 @@ func (q Queue) SetLimits(ctx context.Context, limits queuespec.Limits) error {
 		return err
 	}
 	kind, _ := d.kindInfo(q.pid.kind)
-	return actor.SetQueueLimits(ctx, rpc.ActorID{Kind: kind.Identity, Key: q.pid.key}, q.method, limits).Err()
+	set := func() *rpc.Failure {
+		return actor.SetQueueLimits(ctx, rpc.ActorID{Kind: kind.Identity, Key: q.pid.key}, q.method, limits)
+	}
+	if actor.TurnFrom(ctx) == nil {
+		return set().Err() // a refusal
+	}
+	return d.performInTurn(ctx, q.pid, rpc.QueueSetLimits, q.method.Name, set)
 }
 
 // noQueue returns the error of a queue for which QueueOf got another function.

@@ -60,11 +60,15 @@ func (p Pid) readTimer(ctx context.Context, name string) (*statev1.StoredTask, e
 		return nil, err
 	}
 	if turn != nil {
-		row, fail := turn.Timer(name)
-		return row, fail.Err()
+		var row *statev1.StoredTask
+		err := deref(p.from).performInTurn(ctx, p, rpc.TimerStatus, name, func() (fail *rpc.Failure) {
+			row, fail = turn.Timer(name)
+			return fail
+		})
+		return row, err
 	}
 
-	reply, err := p.askAboutTimer(ctx, link.Task{Kind: link.TaskReadTimer, Name: name})
+	reply, err := p.operate(ctx, rpc.TimerStatus.Task(name), name, new(statev1.Message))
 	if err != nil || !reply.GetFound() {
 		return nil, err
 	}
@@ -77,8 +81,8 @@ func (p Pid) readTimer(ctx context.Context, name string) (*statev1.StoredTask, e
 }
 
 // ChangeTimer pauses, resumes, skips or runs a timer of the actor.
-func (p Pid) ChangeTimer(ctx context.Context, name string, change link.TaskKind) error {
-	found, err := p.changeTimer(ctx, link.Task{Kind: change, Name: name})
+func (p Pid) ChangeTimer(ctx context.Context, name string, change rpc.Operation) error {
+	found, err := p.changeTimer(ctx, change.Task(name))
 	if err == nil && !found {
 		return p.noTimer(name)
 	}
@@ -91,11 +95,14 @@ func (p Pid) changeTimer(ctx context.Context, task link.Task) (found bool, err e
 		return false, err
 	}
 	if turn != nil {
-		found, fail := turn.ChangeTimer(task)
-		return found, fail.Err()
+		err := deref(p.from).performInTurn(ctx, p, rpc.OperationOf(task), task.Name, func() (fail *rpc.Failure) {
+			found, fail = turn.ChangeTimer(task)
+			return fail
+		})
+		return found, err
 	}
 
-	reply, err := p.askAboutTimer(ctx, task)
+	reply, err := p.operate(ctx, task, task.Name, new(statev1.Message))
 	return reply.GetFound(), err
 }
 
@@ -121,12 +128,6 @@ func turnForTimer(ctx context.Context, p Pid, name string) (*actor.Turn, error) 
 			name, p.kind.Name).Err()
 	}
 	return turn, nil
-}
-
-func (p Pid) askAboutTimer(ctx context.Context, task link.Task) (*statev1.DeadList, error) {
-	reply, err := p.invokeTask(ctx, rpc.TaskMethod(p.kind), new(statev1.Message), task)
-	list, _ := reply.(*statev1.DeadList)
-	return list, err
 }
 
 func (p Pid) noTimer(name string) error {

@@ -16,6 +16,8 @@ type Info struct {
 	// Kind, Key and Method name the called method. Kind is the full name of the actor's service. An outbound
 	// interceptor gets the name that the caller uses, which may be an alias.
 	Kind, Key, Method string
+	// Operation is the name of an Operation, and Name that of its workflow, timer or queue. Other calls have neither.
+	Operation, Name string
 	// ID identifies the call. All attempts of the call have the same ID. Pass it to other systems as an idempotency
 	// key. It is empty for outbound interceptors.
 	ID string

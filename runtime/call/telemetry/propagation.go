@@ -114,6 +114,14 @@ func sortMembers(header string) string {
 	return strings.Join(members, ",")
 }
 
+// Extract returns ctx with what the headers of a call carry, and begins no span. t may be nil.
+func (t *Tracer) Extract(ctx context.Context, headers map[string]string) context.Context {
+	if t == nil || len(headers) == 0 {
+		return ctx
+	}
+	return t.extract(ctx, headers, false)
+}
+
 // extract returns ctx with what the headers of a call carry. The evaluation of a watch gets only the trace. Its result may serve other
 // readers unless the handler asks for a header, and nobody notices a read of the context.
 func (t *Tracer) extract(ctx context.Context, headers map[string]string, isWatched bool) context.Context {

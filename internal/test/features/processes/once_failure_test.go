@@ -36,7 +36,7 @@ func TestKeyOfOpenCallStartsNothing(t *testing.T) {
 func refusing(refuses *atomic.Bool) cajun.Option {
 	return cajun.WithInbound(func(next cajun.Invoker) cajun.Invoker {
 		return func(ctx context.Context, c cajun.Call, req proto.Message) (proto.Message, error) {
-			if refuses.Load() && req.(*wrappedString).GetValue() != "" {
+			if refuses.Load() && c.Operation == "" && req.(*wrappedString).GetValue() != "" {
 				return nil, cajun.RetryIn(errors.New("the shop is closed"), 2*time.Second)
 			}
 			return next(ctx, c, req)
