@@ -131,7 +131,8 @@ func TestAtomicallyHasOneQuery(t *testing.T) {
 				w.check(cajun.Atomically(w.ctx, node, func(ctx context.Context) error {
 					w.wantQuery(name, run(ctx), "")
 					w.wantQuery(name, run(ctx), isSecondQuery)
-					return run(w.ctx)
+					harness.Aside(func() { w.check(run(w.ctx)) })
+					return nil
 				}))
 				w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
 					if err := w.try(ctx, "a", add(1)); err != nil {
