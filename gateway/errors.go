@@ -6,86 +6,20 @@ import (
 
 	"connectrpc.com/connect/v2"
 
-	"github.com/cajun-go/cajun"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 )
 
-// publicError returns the error for clients outside the cluster. It keeps the code and the outcome.
-// It keeps the texts of a handler's *connect.Error and texts about the request. It replaces
-// internal texts, for example addresses of nodes and texts of ordinary Go errors, and drops their details.
+// publicError returns the error for clients outside the cluster, see rpc.Public. Its cause is for the gateway and its log.
 func publicError(err error) *connect.Error {
-	e := new(connect.Error)
-	if !errors.As(err, &e) || e == nil || rpc.IsForeign(e) {
-		return withOutcome(connect.NewError(connect.CodeInternal, "the call failed"),
-			cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED).WithCause(hide(err))
-	}
-
-	status, details := statusOf(e)
-	code := e.Code()
-	message := e.Message()
-	reason := rpc.ReasonOf(e)
-	needsLog := false
-	switch {
-	case status.GetInternalText():
-		message = rpc.ActorFailed + passedLimit(code, reason)
-		needsLog = true
-		if isUnexpected(e) {
-			code = connect.CodeInternal
-		}
-	case rpc.IsOfHandler(cajun.OutcomeOf(e)):
-	default:
-		message, needsLog = rpc.PublicText(e)
-	}
-
-	details = rpc.WithoutReason(details)
-	if status.GetInternalText() || e.IsRemote() {
-		details = rpc.OnlyLimit(details)
+	public, needsLog := rpc.Public(err)
+	if e, _ := errors.AsType[*connect.Error](err); e != nil && !rpc.IsForeign(e) && rpc.ReasonOf(e).IsShortOfRoom() {
+		public = public.WithCause(errNoRoom)
 	}
 	if needsLog {
 		err = hide(err)
 	}
-
-	out := connect.NewError(code, message)
-	for _, d := range details {
-		out = out.WithDetail(d)
-	}
-	if reason.IsShortOfRoom() {
-		out = out.WithCause(errNoRoom)
-	}
-	return withOutcome(out, status.GetOutcome()).WithCause(err)
-}
-
-// passedLimit returns a fixed text for the limit whose error a handler has passed on, or "". Without it, a client would take the code
-// for overload, and repeat its call. The error's own text stays hidden, because it can contain the keys of other actors.
-func passedLimit(code connect.Code, reason rpc.Reason) string {
-	switch {
-	case code != connect.CodeResourceExhausted:
-	case reason == rpc.PassedSize:
-		return ", because the call needs too many actors, rows or bytes: ask for less, because a retry usually fails, too"
-	case reason == rpc.PassedMessages:
-		return ", because the call sends too many messages, or too many messages wait"
-	case reason == rpc.PassedTimers:
-		return ", because an actor has too many timers"
-	}
-	return ""
-}
-
-// isUnexpected reports whether a handler has failed with an error that it did not write for its callers: an ordinary Go
-// error, or the error of a call that the handler has made. The code of such an error says nothing about the request of
-// the client. Only codes about time and capacity apply to the client, too, unless they are those of another service.
-func isUnexpected(err error) bool {
-	e := new(connect.Error)
-	if !errors.As(err, &e) {
-		return false
-	}
-	switch e.Code() {
-	case connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled, connect.CodeResourceExhausted,
-		connect.CodeAborted:
-		return rpc.HasForeignCode(e)
-	}
-	status, _ := statusOf(e)
-	return status.GetInternalText()
+	return public.WithCause(err)
 }
 
 // ownError returns the error of the gateway, or of the user's code in it, with a code and a text. Connect would send

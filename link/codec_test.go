@@ -106,7 +106,7 @@ func TestCodecKnowsEveryField(t *testing.T) {
 		ID: 1, Code: 1, Message: "m", Details: []link.Detail{{Type: "t", Value: []byte{1}}},
 		Outcome: guarantee.Answered, Retryable: true, InternalText: true, Replayed: true,
 		Redirect: &link.Redirect{Owner: "o", Epoch: 1, Target: "t"}, Payload: []byte{1},
-		Part: 1, Last: true, Probe: 1, Final: true, Reason: 1,
+		Part: 1, Last: true, Probe: 1, Final: true, Reason: 1, Causes: []byte{1},
 	}}
 	progress := link.Frame{Progress: &link.Progress{ID: 1, Received: 1, Consumed: 1, Probe: 1}}
 	for _, f := range []link.Frame{request, response, progress, {Cancel: &link.Cancel{ID: 1}}} {

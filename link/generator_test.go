@@ -80,7 +80,7 @@ func (g generator) frame() link.Frame {
 		return link.Frame{Request: r}
 	case 1:
 		r := &link.Response{
-			ID: g.number(), Code: uint32(g.number()), Reason: uint32(g.number()), Message: g.text(),
+			ID: g.number(), Code: uint32(g.number()), Reason: uint32(g.number()), Causes: g.data(), Message: g.text(),
 			Outcome:   guarantee.Outcome(g.IntN(4)),
 			Retryable: g.flag(), InternalText: g.flag(), Replayed: g.flag(), Payload: g.data(), Part: g.number(), Last: g.flag(), Probe: g.number(), Final: g.flag(),
 		}
@@ -154,7 +154,7 @@ func toProto(f link.Frame) *linkv1.Batch {
 	case f.Response != nil:
 		r := f.Response
 		m := &linkv1.Response{
-			Id: r.ID, Code: r.Code, Reason: r.Reason, Message: r.Message, Payload: r.Payload,
+			Id: r.ID, Code: r.Code, Reason: r.Reason, Causes: r.Causes, Message: r.Message, Payload: r.Payload,
 			Retryable: r.Retryable, InternalText: r.InternalText, Replayed: r.Replayed, Part: r.Part, Last: r.Last, Probe: r.Probe, Final: r.Final,
 		}
 		numbers := map[guarantee.Outcome]uint32{

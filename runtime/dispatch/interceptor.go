@@ -47,7 +47,7 @@ func (d *Dispatcher) intercept(ctx context.Context, o *outgoing) (reply proto.Me
 	case err != nil && !isErrorOfCall:
 		// The error comes from an interceptor, perhaps from another call of it. Such an error does not
 		// contain the outcome of this call.
-		f := rpc.HandlerError(err)
+		f := rpc.OwnError(err)
 		f.Outcome = guarantee.MaybeExecuted
 		if !run.passedOn {
 			f.Outcome = guarantee.NotExecuted

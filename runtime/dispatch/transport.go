@@ -248,7 +248,7 @@ func (s *unaryStream) Receive(msg any) error {
 	replayed := false
 	ctx := NoteReplay(s.options(), &replayed)
 	got, err := NewPid(s.transport.from, spec.Kind, s.transport.key).Invoke(ctx, spec, req)
-	err = rpc.ForProgram(err)
+	err = rpc.ForConnectClient(err)
 	if replayed && s.info != nil {
 		s.info.ResponseHeader().Set(ReplayedHeader, "true")
 	}
@@ -340,7 +340,7 @@ func (s *eventStream) open() {
 	spec := s.transport.typed(s.spec, s.desc, req, nil)
 	pid := NewPid(s.transport.from, spec.Kind, s.transport.key)
 	s.reader, s.err = openStream(s.options(), pid, spec, req)
-	s.err = rpc.ForProgram(s.err)
+	s.err = rpc.ForConnectClient(s.err)
 	if s.err != nil {
 		s.end()
 	}
@@ -361,7 +361,7 @@ func (s *eventStream) Receive(msg any) error {
 	event, fail := s.reader.Next()
 	switch {
 	case fail != nil:
-		s.err = rpc.ForProgram(rpc.CallerError(s.ctx, time.Time{}, fail.Err()))
+		s.err = rpc.ForConnectClient(rpc.CallerError(s.ctx, time.Time{}, fail.Err()))
 	case event == nil:
 		s.err = io.EOF
 	default:

@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"crypto/sha256"
+	"errors"
 	"sync"
 
 	"connectrpc.com/connect/v2"
@@ -90,7 +91,7 @@ func encode(m proto.Message) ([]byte, error) {
 // describeError returns bytes that differ from those of other errors, and from each encoded message.
 func describeError(err error) []byte {
 	content := protowire.AppendString([]byte{0}, err.Error())
-	if e, ok := err.(*connect.Error); ok {
+	if e, _ := errors.AsType[*connect.Error](err); e != nil {
 		for _, d := range e.Details() {
 			content = protowire.AppendBytes(protowire.AppendString(content, d.Type), d.Value)
 		}

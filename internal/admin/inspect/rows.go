@@ -59,7 +59,7 @@ func (l *Local) readRows(ctx context.Context, r *adminv1.ReadRowsRequest) (*admi
 	rows := table.Collection{Spec: specs[i], Actor: id, Types: protoregistry.GlobalTypes, Read: read, Cipher: l.Cipher}
 	reply, err := rows.Page(ctx, r, int(pageSize(r.GetPageSize())))
 	if err != nil {
-		return nil, rpc.HandlerError(err)
+		return nil, rpc.OwnError(err)
 	}
 	return reply, nil
 }

@@ -38,7 +38,7 @@ func (c *Cluster) storedActors(ctx context.Context, kinds []placement.KindInfo, 
 				return list, nil // no node has a state store
 			}
 			if err != nil {
-				return list, rpc.HandlerError(err)
+				return list, rpc.OwnError(err)
 			}
 			list = append(list, c.storedActor(info, key))
 			if len(list) > int(r.GetPageSize()) {

@@ -66,7 +66,7 @@ func (w *Writer) result(l *line, t *statev1.StoredTask) (err error) {
 	}
 	w.hide(l, t.ProtoReflect())
 	if !w.hasHidden {
-		hideInFailure(l, t.GetStep().GetFailure())
+		hideInReply(l, t.GetStep().GetFailure())
 	}
 	l.Value, l.Encoded, err = toJSON(t.ProtoReflect())
 	if err != nil {
@@ -208,6 +208,16 @@ func hideInFailure(l *line, f *statev1.Failure) {
 	}
 }
 
+// hideInReply is hideInFailure for an error that callers get. It still answers them without its causes, and must still keep their calls from
+// running again. So the line does not lack those, and the error only notes that they are left out.
+func hideInReply(l *line, f *statev1.Failure) {
+	if len(f.GetDetails()) > 0 {
+		hideInFailure(l, f)
+	} else if len(f.GetCauses()) > 0 {
+		f.Causes = []*statev1.Cause{{IsCut: true}}
+	}
+}
+
 // Key writes an idempotency key with its reply, which it modifies.
 func (w *Writer) Key(method, key string, reply *statev1.Reply) (err error) {
 	l := &line{Type: keyLine, Method: method, Name: key}
@@ -219,7 +229,7 @@ func (w *Writer) Key(method, key string, reply *statev1.Reply) (err error) {
 	}
 	w.hide(l, reply.ProtoReflect())
 	if !w.hasHidden {
-		hideInFailure(l, reply.GetFailure())
+		hideInReply(l, reply.GetFailure())
 		if len(reply.GetRequestHash()) > 0 && w.kind.hidesRequest(method) {
 			reply.RequestHash, reply.RequestDigest = nil, nil
 			l.Lacks = append(l.Lacks, lacksHash)

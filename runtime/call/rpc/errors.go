@@ -10,6 +10,7 @@ import (
 	"connectrpc.com/connect/v2/connectproto"
 	"google.golang.org/protobuf/proto"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 	"github.com/cajun-go/cajun/guarantee"
 	"github.com/cajun-go/cajun/link"
@@ -107,9 +108,24 @@ type Failure struct {
 	NotActivated bool
 	// Redirect names the owner of the shard if the receiver does not own it.
 	Redirect *link.Redirect
-	// Cause is the reason of the failure, for errors.Is and errors.As. It may be nil.
-	Cause error
+	// Cause is the reason of the failure on the node that has made it. It may be nil. origin says whether the caller gets it.
+	Cause  error
+	origin origin
+	// causes is what errors.Is and errors.As find if the caller does not get Cause.
+	causes Causes
 }
+
+// An origin says whose error the Cause of a failure is.
+type origin uint8
+
+const (
+	// ofEngine is an error of Cajun. A handler that returns the error of the call does not pass it on.
+	ofEngine origin = iota
+	// ofCaller is an error of the caller's own code, which it gets back.
+	ofCaller
+	// ofHandler is an error of the actor's code. The caller gets only its causes, as it does on another node.
+	ofHandler
+)
 
 // Refuse returns the failure of a call that has not run. A retry would fail, too.
 func Refuse(code connect.Code, format string, args ...any) *Failure {
@@ -196,20 +212,53 @@ func (f *Failure) Err() error {
 	}
 	e = f.Reason.addTo(e)
 	if limit := f.limit(); limit != nil {
-		return e.WithCause(errors.Join(limit, f.Cause))
+		e = e.WithCause(engineCause{limit})
 	}
-	return e.WithCause(f.Cause)
+	return e.WithCause(f.causeForCaller())
 }
 
-// HandlerError returns the failure for an error that a handler has returned. Its outcome is
-// Answered. A *connect.Error keeps its code, message and details, but not the outcome of another
-// call. Every other error, also that of another service, keeps only its text, which is marked as
-// internal. An internal text includes the text around the *connect.Error, because the log of a
-// gateway on another node needs it. HandlerError shortens and cleans text and details, so that they
-// can be stored and sent.
+// causeForCaller returns what errors.Is and errors.As find in the error of the failure, or nil.
+func (f *Failure) causeForCaller() error {
+	switch {
+	case len(f.causes) > 0:
+		return &carriedError{f.causes}
+	case f.Cause == nil, f.origin == ofHandler:
+		return nil
+	case f.origin == ofEngine:
+		return engineCause{f.Cause}
+	}
+	return f.Cause
+}
+
+// Causes returns the causes that are sent and stored with the failure. Of the engine's own errors, those are the reasons why a store
+// has refused a commit.
+func (f *Failure) Causes() Causes {
+	isRefusedCommit := f.origin == ofEngine && f.Outcome == guarantee.NotCommitted && !f.Retryable && !f.RetryTransaction
+	if !isRefusedCommit || f.Cause == nil {
+		return f.causes
+	}
+	causes := CausesOf(engineCause{f.Cause}, f.Message, f.roomForCauses())
+	return causes.keep(func(c *statev1.Cause) bool { return !isFate(c) })
+}
+
+// HandlerError returns the failure for an error that the code of an actor has returned. It is OwnError, but the caller gets only the
+// causes of the error.
 func HandlerError(err error) *Failure {
-	f := &Failure{Code: connect.CodeUnknown, Outcome: guarantee.Answered, InternalText: true, Cause: err}
-	if e := new(connect.Error); errors.As(err, &e) && e != nil && !IsForeign(e) {
+	f := OwnError(err)
+	f.origin = ofHandler
+	f.causes = CausesOf(err, fmt.Sprintln(err, f.Message), f.roomForCauses()).ForCaller()
+	return f
+}
+
+// OwnError returns the failure for an error that returns to the code which has made it, without leaving its node. Its outcome is
+// Answered. An error of Connect keeps its code, message and details, but not the outcome of another
+// call. Every other error, also that of another service, keeps only its text, which is marked as
+// internal. An internal text includes the text around the error of Connect, because the log of a
+// gateway on another node needs it. OwnError shortens and cleans text and details, so that they
+// can be stored and sent.
+func OwnError(err error) *Failure {
+	f := &Failure{Code: connect.CodeUnknown, Outcome: guarantee.Answered, InternalText: true, Cause: err, origin: ofCaller}
+	if e := CodedError(err); e != nil && !IsForeign(e) {
 		f.Code = e.Code()
 		f.Message = CleanText(e.Message())
 		f.InternalText = isInternalText(statusOf(e))

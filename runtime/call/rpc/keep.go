@@ -28,14 +28,13 @@ func Keep(err error) error {
 func Keeps(err error) bool { return HasOwnMark[*keepingError](err) }
 
 // HasOwnMark reports whether err wraps an error of the type Mark. Unlike errors.As, it does not look into the error of a call. A mark there
-// is that of the called handler, and arrives only if that runs on the same node.
+// is that of an interceptor, or of a function of Atomically.
 func HasOwnMark[Mark error](err error) bool {
 	switch e := err.(type) {
 	case Mark:
 		return true
 	case *connect.Error:
-		isOfCall := e != nil && slices.ContainsFunc(e.Details(), func(d *connect.ErrorDetail) bool { return d.Type == statusType })
-		return !isOfCall && HasOwnMark[Mark](e.Unwrap())
+		return !hasStatus(e) && HasOwnMark[Mark](e.Unwrap())
 	case interface{ Unwrap() error }:
 		return HasOwnMark[Mark](e.Unwrap())
 	case interface{ Unwrap() []error }:
@@ -58,7 +57,7 @@ func Concluded(err error, o guarantee.Outcome) error {
 	if err == nil {
 		return nil
 	}
-	return &concludedError{text: err.Error(), call: HandlerError(err).WithOutcome(o).Err()}
+	return &concludedError{text: err.Error(), call: OwnError(err).WithOutcome(o).Err()}
 }
 
 // concludedError has the text of a function's error. That error is the cause of call.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"connectrpc.com/connect/v2"
+	"connectrpc.com/connect/v2/connectproto"
 
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
@@ -18,6 +19,84 @@ const (
 	// HeldCallsText begins the text of HeldCalls. Clients do not get the rest.
 	HeldCallsText = "too many calls wait for owners of their actors"
 )
+
+// Public returns an error as clients outside the cluster get it, without causes. It keeps the outcome, the errors of Connect that a
+// handler has created, and texts about the request. It replaces internal texts, for example addresses of nodes and texts of ordinary Go
+// errors, and drops their details. needsLog is true if the result does not tell what has happened.
+func Public(err error) (public *connect.Error, needsLog bool) {
+	e, _ := errors.AsType[*connect.Error](err)
+	if e == nil || IsForeign(e) {
+		return withStatus(connect.NewError(connect.CodeInternal, "the call failed"), cajunv1.Outcome_OUTCOME_MAYBE_EXECUTED), true
+	}
+
+	status := statusOf(e)
+	code := e.Code()
+	message := e.Message()
+	switch {
+	case status.GetInternalText():
+		message = ActorFailed + passedLimit(code, ReasonOf(e))
+		needsLog = true
+		if IsUnexpected(e) {
+			code = connect.CodeInternal
+		}
+	case IsOfHandler(OutcomeOf(e)):
+	default:
+		message, needsLog = PublicText(e)
+	}
+
+	details := slices.DeleteFunc(WithoutReason(e.Details()), isStatusDetail)
+	if status.GetInternalText() || e.IsRemote() {
+		details = OnlyLimit(details)
+	}
+	public = connect.NewError(code, message)
+	for _, d := range details {
+		public = public.WithDetail(d)
+	}
+	return withStatus(public, status.GetOutcome()), needsLog
+}
+
+func withStatus(e *connect.Error, outcome cajunv1.Outcome) *connect.Error {
+	detail, _ := connectproto.NewErrorDetail(&cajunv1.CallStatus{Outcome: outcome}) // it has only a number
+	return e.WithDetail(detail)
+}
+
+func isStatusDetail(d *connect.ErrorDetail) bool { return d.Type == statusType }
+
+// hasStatus reports whether e is the error of a call.
+func hasStatus(e *connect.Error) bool {
+	return e != nil && slices.ContainsFunc(e.Details(), isStatusDetail)
+}
+
+// passedLimit returns a fixed text for the limit whose error a handler has passed on, or "". Without it, a client would take the code
+// for overload, and repeat its call. The error's own text stays hidden, because it can contain the keys of other actors.
+func passedLimit(code connect.Code, reason Reason) string {
+	switch {
+	case code != connect.CodeResourceExhausted:
+	case reason == PassedSize:
+		return ", because the call needs too many actors, rows or bytes: ask for less, because a retry usually fails, too"
+	case reason == PassedMessages:
+		return ", because the call sends too many messages, or too many messages wait"
+	case reason == PassedTimers:
+		return ", because an actor has too many timers"
+	}
+	return ""
+}
+
+// IsUnexpected reports whether a handler has failed with an error that it did not write for its callers: an ordinary Go
+// error, or the error of a call that the handler has made. The code of such an error says nothing about the request of
+// the client. Only codes about time and capacity apply to the client, too, unless they are those of another service.
+func IsUnexpected(err error) bool {
+	e := new(connect.Error)
+	if !errors.As(err, &e) {
+		return false
+	}
+	switch e.Code() {
+	case connect.CodeUnavailable, connect.CodeDeadlineExceeded, connect.CodeCanceled, connect.CodeResourceExhausted,
+		connect.CodeAborted:
+		return HasForeignCode(e)
+	}
+	return statusOf(e).GetInternalText()
+}
 
 // PublicText returns the text for clients of an error of the runtime. needsLog is true if that text does not tell what has happened.
 func PublicText(e *connect.Error) (text string, needsLog bool) {
@@ -128,22 +207,24 @@ func HasForeignCode(e *connect.Error) bool {
 	return slices.ContainsFunc(e.Details(), func(d *connect.ErrorDetail) bool { return d.Type == foreignType })
 }
 
-// ForProgram returns the error of a call as programs get it. It marks a private error as remote, so that a server of Connect
-// does not send it to its client.
+// ForProgram returns the error of a call as programs get it, so that their servers send only what is public. For connect-go v2, it marks a
+// private error as remote. It returns other errors unchanged.
 //
 //go:noinline // see "Compile time" in docs/architecture.md
 func ForProgram(err error) error {
-	if err == nil {
-		return nil
+	if _, isDone := err.(*callError); isDone || err == nil {
+		return err
 	}
 	e, _ := errors.AsType[*connect.Error](err)
 	switch {
-	case e == nil, e.IsRemote(), !isPrivate(e):
+	case e == nil, !hasStatus(e), IsForeign(e):
 		return err
+	case e.IsRemote(), !isPrivate(e):
+		return &callError{err}
 	case err == error(e):
-		return markPrivate(e)
+		return &callError{markPrivate(e)}
 	}
-	return &markedError{err, markPrivate(e)}
+	return &callError{&markedError{err, markPrivate(e)}}
 }
 
 // markedError is an error around a private one, for example from an interceptor.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"connectrpc.com/connect/v2"
+	"google.golang.org/protobuf/proto"
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
@@ -25,6 +26,9 @@ func FillFailure(to *link.Response, f *Failure) {
 	for _, d := range f.Details {
 		to.Details = append(to.Details, link.Detail{Type: d.Type, Value: d.Value})
 	}
+	if causes := f.Causes(); len(causes) > 0 {
+		to.Causes, _ = proto.Marshal(&statev1.Failure{Causes: causes}) // its strings are names of types, and hashes
+	}
 }
 
 // FailureOf returns the failure that a response contains. It copies the data, which the link reuses.
@@ -43,6 +47,11 @@ func decodeFailure(r *link.Response, retriesTransaction bool) *Failure {
 		copied := *r.Redirect
 		f.Redirect = &copied
 	}
+	if len(r.Causes) > 0 {
+		sent := new(statev1.Failure)
+		_ = proto.Unmarshal(r.Causes, sent) // the failure counts without them, as that of an older node does
+		f.causes = sent.GetCauses()
+	}
 
 	f.Reason = reasonWithNumber(r.Reason)
 	if r.Reason == 0 {
@@ -51,10 +60,20 @@ func decodeFailure(r *link.Response, retriesTransaction bool) *Failure {
 	return f
 }
 
+// Stored returns the failure in its stored form.
+func (f *Failure) Stored() *statev1.Failure {
+	stored := &statev1.Failure{Code: uint32(f.Code), Message: f.Message, InternalText: f.InternalText,
+		Outcome: uint32(EncodeOutcome(f.Outcome)), Causes: f.Causes()}
+	for _, d := range f.Details {
+		stored.Details = append(stored.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
+	}
+	return stored
+}
+
 // StoredFailure returns a stored failure as the final reply of a call with this outcome.
 func StoredFailure(stored *statev1.Failure, outcome guarantee.Outcome) *Failure {
 	f := &Failure{Code: connect.Code(stored.GetCode()), Message: stored.GetMessage(), Outcome: outcome,
-		InternalText: stored.GetInternalText(), Final: true}
+		InternalText: stored.GetInternalText(), Final: true, causes: stored.GetCauses()}
 	for _, d := range stored.GetDetails() {
 		f.Details = append(f.Details, &connect.ErrorDetail{Type: d.GetType(), Value: d.GetValue()})
 	}

@@ -11,11 +11,20 @@ import (
 )
 
 const (
-	// maxErrorText bounds the text of an error in bytes, and maxErrorDetails the sum of its details.
+	// maxErrorText bounds the text of an error in bytes, and maxErrorDetails the sum of its details and causes.
 	// An error of that size fits into a commit together with every allowed state.
 	maxErrorText    = 16 << 10
 	maxErrorDetails = 192 << 10
 )
+
+// roomForCauses returns the bytes that the details leave to the causes.
+func (f *Failure) roomForCauses() int {
+	room := maxErrorDetails
+	for _, d := range f.Details {
+		room -= len(d.Type) + len(d.Value)
+	}
+	return min(room, MaxCauses)
+}
 
 // ValidText replaces the bytes of s that are not UTF-8 by U+FFFD, because protobuf and the link
 // refuse them. Use it only for text for people. Refuse invalid keys and names instead, because two

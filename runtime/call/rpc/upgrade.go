@@ -6,7 +6,9 @@ import (
 
 	"connectrpc.com/connect/v2"
 
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/guarantee"
+	"github.com/cajun-go/cajun/internal/protocol"
 )
 
 // This file finds the reasons of failures that come without one: stored failures, and those in frames of v0.7.0. Nodes of that release
@@ -76,4 +78,17 @@ func decodeShortage(text string) Reason {
 		return NodeBusy
 	}
 	return NoReason
+}
+
+// InFormatOf returns the causes of a step for a cluster with this version, and modifies them. Nodes of v0.7.0 neither ask a method Is about
+// other types nor notice that errors are left out, and each node must give a workflow the same answers.
+func (causes Causes) InFormatOf(v protocol.Version) Causes {
+	if v >= protocol.V8 {
+		return causes
+	}
+	for _, c := range causes {
+		c.IsCut = false
+		c.HasIs = false
+	}
+	return slices.DeleteFunc(causes, func(c *statev1.Cause) bool { return c.GetText() == "" })
 }

@@ -126,7 +126,7 @@ func reply(w *journal.Write, a *statev1.Answer, replied Replied) {
 	stored := &statev1.Reply{RequestHash: a.GetAwaiter().GetRequestHash(), RequestDigest: a.GetAwaiter().GetRequestDigest(),
 		Payload: a.GetPayload(), Failure: proto.CloneOf(a.GetFailure())}
 	if f := stored.GetFailure(); f != nil {
-		f.Causes, f.Outcome = nil, uint32(rpc.EncodeOutcome(guarantee.Answered))
+		f.Outcome = uint32(rpc.EncodeOutcome(guarantee.Answered))
 	}
 	w.Call, w.Method, w.Reply = guarantee.CallID{Key: to.GetCallKey()}, to.GetMethod(), stored
 	w.OnStored(func() { replied(to, stored) })

@@ -274,7 +274,7 @@ func (s *Step) Judge(err error, isFinal bool) (result *statev1.Failure, end erro
 	case IsMistake(err):
 		return nil, fmt.Errorf("%s: %w", s.Name, err)
 	case IsFinal(err), isFinal, s.isDeadlockVictim(err):
-		return storedFailure(err), nil
+		return s.Run.Process.stepFailure(err), nil
 	case errors.Is(err, ErrTurnIsFull) && s.Kind == statev1.Step_KIND_TURN, errors.Is(err, ErrNeedsKey), errors.Is(err, ErrForeignContext):
 		return nil, Mistake("%s: %w", s.Name, err)
 	}
@@ -321,7 +321,7 @@ func (s *Step) RunTurn(f func(context.Context, Actor) ([]byte, error)) (*statev1
 			ended = s.Ended(value, nil)
 		case isKept(ctx, err):
 			value = nil
-			ended = s.Ended(nil, storedFailure(err))
+			ended = s.Ended(nil, r.Process.stepFailure(err))
 		default:
 			return nil, err
 		}

@@ -122,7 +122,7 @@ func (s *Processes) FailStart(m *statev1.Message, next *statev1.RetryState, f *a
 		return nil
 	}
 
-	failure := storedFailure(cause.Err())
+	failure := s.stepFailure(cause.Err())
 	if f.EndsAbandoned(next) { // the record says why no attempt follows
 		failure.Message = next.GetReason()
 	}

@@ -10,7 +10,7 @@ import (
 )
 
 func TestCausesThatAnOldNodeHasPassed(t *testing.T) {
-	failed := &statev1.Step{BeganNanos: 10, EndedNanos: 20, Failure: storedFailure(io.EOF)}
+	failed := &statev1.Step{BeganNanos: 10, EndedNanos: 20, Failure: new(Processes).stepFailure(io.EOF)}
 	for name, tt := range map[string]struct {
 		other *statev1.Step
 		want  bool

@@ -57,7 +57,7 @@ func (*LockedError) Error() string { return "locked" }
 func restored(cause error) (*Run, error) {
 	r := &Run{Method: &Method{Spec: &rpc.Method{Kind: new(rpc.Kind)}},
 		Process: &Process{Processes: New(Config{Logger: slog.New(slog.DiscardHandler)})}}
-	return r, r.ErrorOf(nil, "a", &statev1.Step{Failure: storedFailure(cause)})
+	return r, r.ErrorOf(nil, "a", &statev1.Step{Failure: new(Processes).stepFailure(cause)})
 }
 
 func TestOwnIs(t *testing.T) {
@@ -75,13 +75,13 @@ func TestOwnIs(t *testing.T) {
 	}
 }
 
-func TestUnknownInterfaceEndsRun(t *testing.T) {
+func TestInterfacesAreFound(t *testing.T) {
 	retryable := new(interface{ RetryAfter() time.Duration })
 	r, err := restored(&LimitError{})
 	if errors.As(err, new(interface{ Timeout() bool })) || r.Over != nil {
 		t.Errorf("after a question about a method that the error lacks, the run has ended with %v", r.Over)
 	}
-	if errors.As(err, retryable) || !strings.Contains(fmt.Sprint(r.Over), "RetryAfter") {
+	if !errors.As(err, retryable) || (*retryable).RetryAfter() != time.Second || r.Over != nil {
 		t.Errorf("after a question about a method that the error has, the run has ended with %v", r.Over)
 	}
 
@@ -96,11 +96,11 @@ func TestCausesStoreNoHiddenTexts(t *testing.T) {
 		&APIError{token: "secret", Body: []byte("secret")}, &APIError{Header: map[string]string{"a": "secret"}},
 		connect.NewError(connect.CodeAborted, "hidden").WithCause(errors.New("secret")),
 	} {
-		if stored, _ := proto.Marshal(storedFailure(cause)); bytes.Contains(stored, []byte("secret")) {
+		if stored, _ := proto.Marshal(new(Processes).stepFailure(cause)); bytes.Contains(stored, []byte("secret")) {
 			t.Errorf("cause %d is stored as %q", i, stored)
 		}
 	}
-	if value, _ := causeValue(&LockedError{Count: 1}, ""); value != nil {
+	if value := rpc.CausesOf(&LockedError{Count: 1}, "", rpc.MaxCauses)[0].GetValue(); value != nil {
 		t.Errorf("an error with a lock is stored as %q", value)
 	}
 }

@@ -167,7 +167,7 @@ func (r *Run) addFailure(a Actor, row *statev1.StoredTask, cause error) (*statev
 // failedAttempt describes the error of a step or a run.
 func failedAttempt(cause error) *attempt.Failure {
 	fail := &attempt.Failure{Reason: cause.Error(), Timeout: time.Second, Abandoned: rpc.WrapsHung(cause)}
-	fail.Pause, fail.PausesQueue = rpc.HandlerError(cause).NamedPause()
+	fail.Pause, fail.PausesQueue = rpc.OwnError(cause).NamedPause()
 	if WaitsForMemory(cause) {
 		fail.WaitForMemory()
 	}

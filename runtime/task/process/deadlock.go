@@ -240,7 +240,7 @@ func (s *Step) hasTimeLimit() bool {
 // isDeadlockVictim reports whether the function of a step has returned the error of a process that was failed to break a deadlock. That
 // error is the stored reply for the key of the call, so each retry would get it again, and the step would keep the others waiting.
 func (s *Step) isDeadlockVictim(err error) bool {
-	if err == nil || rpc.HandlerError(err).Reason != rpc.Deadlock {
+	if err == nil || rpc.OwnError(err).Reason != rpc.Deadlock {
 		return false
 	}
 

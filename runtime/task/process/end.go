@@ -85,7 +85,7 @@ func (r *Run) EndingOf(reply proto.Message, err error, isCompensated bool) (Endi
 	case final != nil && final.mistake, err != nil && !isCompensated && !r.reportsError():
 		return Ending{}, err
 	case err != nil:
-		return Ending{failure: storedFailure(err)}, ErrDone
+		return Ending{failure: r.Process.endFailure(err)}, ErrDone
 	case !r.Method.Spec.Replies():
 		return Ending{}, ErrDone
 	case reply == nil || !reply.ProtoReflect().IsValid():

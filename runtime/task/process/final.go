@@ -76,22 +76,56 @@ func (f *Final) As(target any) bool {
 	return f.causes != nil && f.causes.as(reflect.ValueOf(target).Elem())
 }
 
+// CarriedCauses implements rpc.Carrier.
+func (f *Final) CarriedCauses() rpc.Causes {
+	if f.causes == nil {
+		return nil
+	}
+	return append(rpc.Causes{}, f.causes.all...)
+}
+
 // maxErrorText is the maximum length of the text of a stored error in bytes.
 const maxErrorText = 16 << 10
 
-// storedFailure returns the part of an error that all runs get: the code, the text, the details and the causes.
-func storedFailure(err error) *statev1.Failure {
-	f := failureOf(err)
+// minCauses is the room in bytes that the details of a stored error leave to its causes.
+const minCauses = 1 << 10
+
+// stepFailure returns the part of a step's error that all runs get: the code, the text, the details and the causes.
+func (s *Processes) stepFailure(err error) *statev1.Failure {
+	return s.storedFailure(err, failureOf(err))
+}
+
+// endFailure is stepFailure for the error with which a process ends. Its callers get it like that of a handler. The error of a step in it
+// keeps its full text.
+func (s *Processes) endFailure(err error) *statev1.Failure {
+	final, _ := errors.AsType[*Final](err)
+	isOfStep := (final != nil && final.step != "") || rpc.CodedError(err).Unwrap() == errInternalText
+	describe := rpc.OwnError
+	if isOfStep {
+		describe = failureOf
+	}
+
+	stored := s.storedFailure(err, describe(err))
+	stored.Causes = rpc.Causes(stored.GetCauses()).ForCaller(ErrStopped, ErrAgain, ErrTurnIsFull, ErrNeedsKey)
+	return stored
+}
+
+// storedFailure returns the failure f of an error with its causes, in a size that fits into a step.
+func (s *Processes) storedFailure(err error, f *rpc.Failure) *statev1.Failure {
 	stored := &statev1.Failure{Code: uint32(f.Code), Message: rpc.CutText(f.Message, maxErrorText), InternalText: f.InternalText}
 	size := 0
 	for _, d := range f.Details {
 		size += len(d.Type) + len(d.Value) + 16
-		if size > MaxResult-maxErrorText-1<<10 {
+		if size > MaxResult-maxErrorText-minCauses {
 			break // the error must fit into a step
 		}
 		stored.Details = append(stored.Details, &statev1.Detail{Type: d.Type, Value: d.Value})
 	}
-	stored.Causes = causesOf(err, fmt.Sprintln(err, f.Message), min(maxCauses, MaxResult-proto.Size(stored)))
+	causes := rpc.CausesOf(err, fmt.Sprintln(err, f.Message), min(rpc.MaxCauses, MaxResult-proto.Size(stored)))
+	if s.ClusterVersion != nil {
+		causes = causes.InFormatOf(s.ClusterVersion())
+	}
+	stored.Causes = causes
 	return stored
 }
 
@@ -103,13 +137,13 @@ func failureOf(err error) *rpc.Failure {
 	if final, ok := errors.AsType[*Final](err); ok {
 		cause = final.err
 	}
-	coded, _ := errors.AsType[*connect.Error](err)
-	inner, _ := errors.AsType[*connect.Error](cause)
+	coded := rpc.CodedError(err)
+	inner := rpc.CodedError(cause)
 	if _, around := errors.AsType[*Final](coded.Unwrap()); inner != nil && !around {
 		coded = inner
 	}
 	if coded == nil {
-		f := rpc.HandlerError(cause) // for the code of a context's error
+		f := rpc.OwnError(cause) // for the code of a context's error
 		f.Message = rpc.CleanText(text)
 		return f
 	}
@@ -125,13 +159,13 @@ func failureOf(err error) *rpc.Failure {
 	}
 	whole := connect.NewError(coded.Code(), text)
 	details := coded.Details()
-	if inner != nil && len(rpc.HandlerError(coded).Details) == 0 {
+	if inner != nil && len(rpc.OwnError(coded).Details) == 0 {
 		details = append(details, inner.Details()...)
 	}
 	for _, d := range details {
 		whole = whole.WithDetail(d)
 	}
-	f := rpc.HandlerError(whole)
+	f := rpc.OwnError(whole)
 	f.InternalText = f.InternalText || text != coded.Message() || coded.Unwrap() == errInternalText
 	if rpc.IsForeign(coded) || rpc.IsForeign(inner) { // the workflow may need its code and details, but no client gets them
 		f.MarkForeign()

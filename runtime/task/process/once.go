@@ -40,9 +40,6 @@ func (r *Run) keptReply(a Actor) ([]byte, error) {
 func (m *Method) resultChange(number uint64, row *statev1.StoredTask, e Ending, now int64) journal.Change {
 	end := &statev1.Step{Value: e.keptReply, Failure: proto.CloneOf(e.failure), IsCancelled: e.isCancelled,
 		BeganNanos: row.GetStartedNanos(), EndedNanos: now}
-	if end.Failure != nil {
-		end.Failure.Causes = nil
-	}
 	result := &statev1.ProcessResult{Number: number, KeepsActor: m.Spec.Options.Once == rpc.OnceEver}
 	return journal.PutResult(row.GetMessage().GetMethod(), &statev1.StoredTask{Step: end, Result: result})
 }

@@ -10,6 +10,7 @@ import (
 
 	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 	"github.com/cajun-go/cajun/internal/invariant"
+	"github.com/cajun-go/cajun/internal/protocol"
 	"github.com/cajun-go/cajun/internal/seam"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
 	"github.com/cajun-go/cajun/runtime/commit/collection"
@@ -30,6 +31,8 @@ type Config struct {
 	MaxMessage int
 	// MaxSharedChanges is the result of journal.MaxSharedChanges for the state store.
 	MaxSharedChanges int
+	// ClusterVersion returns the version whose formats rows may have. nil stands for protocol.Own.
+	ClusterVersion func() protocol.Version
 	// Method returns the code of a process, or nil if this node does not have the method.
 	Method func(name string) *Method
 	// Context ends when the node loses the shard.

@@ -98,7 +98,7 @@ func (s *Step) StoreFailure(err error) (*statev1.Step, error) {
 		state, changes := r.addFailure(a, s.withOwnRetry(attempt.WithRetry(process, s.Earlier)), cause)
 		hangs := failedAttempt(cause).EndsAbandoned(state) // that needs an operator, so the process becomes a dead letter
 		if attempt.FateOf(state) == attempt.GiveUp && s.endsWithError(process) && !hangs {
-			stored = s.Ended(nil, storedFailure(NewFinal(fmt.Errorf("%q has no retry left after %d attempts: %w", s.Name, state.GetAttempts(), err))))
+			stored = s.Ended(nil, s.Run.Process.stepFailure(NewFinal(fmt.Errorf("%q has no retry left after %d attempts: %w", s.Name, state.GetAttempts(), err))))
 			stored.Failures = row.GetFailures()
 			more, err := r.ProgressChanges(a, process, s.Name, stored)
 			return append(changes, more...), err

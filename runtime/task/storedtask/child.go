@@ -316,6 +316,10 @@ func (r Rules) storeAnswer(w *journal.Write, a *statev1.Answer, step *statev1.St
 		step.DueNanos = now - now%pause + 2*pause // so that many steps share a run
 	} else {
 		step.Value, step.Failure, step.EndedNanos = a.GetPayload(), a.GetFailure(), max(now, step.GetChild().GetStartedNanos()+1)
+		if step.Failure != nil {
+			step.Failure = proto.CloneOf(step.Failure)
+			step.Failure.Causes = rpc.Causes(step.Failure.GetCauses()).Received()
+		}
 		if fail := r.RoomFor(proto.Size(step)); fail != nil && !process.FitsReserve(r.Journal.Counts().Bytes, proto.Size(step)) {
 			step.Value, step.Failure = nil, &statev1.Failure{Code: uint32(fail.Code), Message: "the child has ended, but its reply is lost: " + fail.Message}
 		}

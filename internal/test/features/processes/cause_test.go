@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"net"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -36,6 +37,8 @@ type (
 	LevelError int
 	// HeldError passes questions on, and has no Unwrap.
 	HeldError struct{ err error }
+	// ListError matches its elements, and has no Unwrap.
+	ListError []any
 )
 
 func (e *CardError) Error() string { return "card: " + e.note }
@@ -43,9 +46,11 @@ func (e *CardError) Is(target error) bool {
 	other, ok := target.(*CardError)
 	return ok && other.Code == e.Code
 }
-func (LevelError) Error() string       { return "level" }
-func (HeldError) Error() string        { return "held" }
-func (e HeldError) As(target any) bool { return errors.As(e.err, target) }
+func (ListError) Error() string          { return "list" }
+func (e ListError) Is(target error) bool { return slices.Contains(e, any(target)) }
+func (LevelError) Error() string         { return "level" }
+func (HeldError) Error() string          { return "held" }
+func (e HeldError) As(target any) bool   { return errors.As(e.err, target) }
 func (e HeldError) Is(target error) bool {
 	return target != context.Canceled && errors.Is(e.err, target)
 }
@@ -133,15 +138,23 @@ func TestLostCauseIsADeadLetter(t *testing.T) {
 	t.Parallel()
 	path := &fs.PathError{Op: "open", Path: "a", Err: syscall.ENOENT}
 	asPath := func(err error) { _, _ = errors.AsType[*fs.PathError](err) }
+	var lines []error
+	for i := range 500 {
+		lines = append(lines, fmt.Errorf("line %d is bad", i))
+	}
+	isDeclined := func(_ *process, err error) { _ = errors.Is(err, errDeclined) }
 	for name, tt := range map[string]struct {
 		cause error
 		ask   func(*process, error)
 		want  string
 	}{
 		"an inner error": {path, func(_ *process, err error) { asPath(err) }, "*fs.PathError, which could not be stored"},
+		"too many":       {errors.Join(append(lines, errDeclined)...), isDeclined, "too many"},
+		"a method Is":    {ListError{errDeclined}, isDeclined, "needs the method Is"},
 		"a large value": {&CardError{note: strings.Repeat("a", 5000)}, func(_ *process, err error) { _, _ = errors.AsType[*CardError](err) },
 			"CardError, which could not be stored"},
-		"an interface": {syscall.ENOENT, func(_ *process, err error) { _, _ = errors.AsType[net.Error](err) }, "the interface net.Error"},
+		"an interface": {&net.OpError{Op: "dial", Err: syscall.ENOENT}, func(_ *process, err error) { _, _ = errors.AsType[net.Error](err) },
+			"*net.OpError, which could not be stored"},
 		"in a goroutine": {path, func(_ *process, err error) {
 			var all sync.WaitGroup
 			all.Go(func() { asPath(err) })

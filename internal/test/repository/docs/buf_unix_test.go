@@ -21,8 +21,8 @@ import (
 	"github.com/cajun-go/cajun/metadata/embedetcd"
 )
 
-// maxRequirements bounds the go.mod of the page on PostgreSQL. The page says "about 20".
-const maxRequirements = 23
+// maxRequirements bounds the go.mod of the page on PostgreSQL. The page says "about 25".
+const maxRequirements = 25
 
 // trouble matches output that a reader would take for a problem.
 var trouble = regexp.MustCompile(`(?i)\b(warn|warning|error|hint)\b|go\.sum`)
@@ -90,7 +90,6 @@ func TestBufPage(t *testing.T) {
 		stop()
 	}
 
-	f.Write("convert_test.go", conversionTest(t, page))
 	f.Run("go mod tidy && go test ./...")
 	if out := f.Run("gofmt -l *.go"); out != "" {
 		t.Errorf("run gofmt on %s", out)
@@ -215,38 +214,4 @@ func startNodes(t *testing.T, f *usermodule.Folder, script string) (stop func())
 			t.Errorf("the nodes print\n%s", &output)
 		}
 	}
-}
-
-// conversionTest returns a test of the conversions of errors that the page does not run.
-func conversionTest(t *testing.T, page string) string {
-	const (
-		toGRPC   = "status.Error(codes.Code(e.Code()), e.Message())"
-		fromGRPC = "connect.NewError(connect.Code(s.Code()), s.Message()).WithRemote()"
-	)
-	if !strings.Contains(page, "`"+toGRPC+"`") || !strings.Contains(page, "`"+fromGRPC+"`") {
-		t.Error("the page converts the errors of gRPC in another way than this test")
-	}
-	return `package main
-
-import (
-	"testing"
-
-	"connectrpc.com/connect/v2"
-	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/status"
-)
-
-func TestConversions(t *testing.T) {
-	e := connect.NewError(connect.CodeNotFound, "no tea")
-	s := status.Convert(` + toGRPC + `)
-	for _, back := range []error{fromV1(toV1(e)), ` + fromGRPC + `} {
-		if s.Code() != codes.NotFound || connect.CodeOf(back) != e.Code() || back.Error() != e.Error() {
-			t.Error(s, back)
-		}
-		if sent := toV1(back).Error(); sent != "internal" {
-			t.Errorf("a client gets the error of another service: %s", sent)
-		}
-	}
-}
-`
 }

@@ -59,7 +59,7 @@ var groups = []group{
 	{"commit", []string{"runtime/commit"}, []string{"state"}},
 	{"cluster", []string{"internal/cluster", "placement", "leader"}, []string{"commit", "metadata", "state"}},
 	{"bulk files", []string{"internal/bulk"}, []string{"cluster", "commit", "state"}},
-	{"call", []string{"runtime/call"}, []string{"cluster", "commit", "link", "state"}},
+	{"call", []string{"runtime/call", "runtime/task/stepresult"}, []string{"cluster", "commit", "link", "state"}},
 	{"task", []string{"runtime/task"}, []string{"call", "commit", "link", "state"}},
 	{"feature", []string{"runtime/feature"}, []string{"task", "call", "commit", "link", "state"}},
 	{"actor", []string{"runtime/actor", "runtime/refresh"}, []string{"feature", "task", "call", "cluster", "commit", "link", "state"}},

@@ -1,4 +1,4 @@
-package process
+package rpc
 
 import (
 	"go/token"
@@ -7,6 +7,10 @@ import (
 	"strings"
 
 	"connectrpc.com/connect/v2"
+	grpccodes "google.golang.org/grpc/codes"
+	grpcstatus "google.golang.org/grpc/status"
+
+	statev1 "github.com/cajun-go/cajun/gen/cajun/state/v1"
 )
 
 // This file describes the type of a cause: its name, and in a second line its methods. They tell which interfaces it cannot have.
@@ -27,6 +31,15 @@ func parseType(stored string) (name string, methods []string) {
 	name, list, _ := strings.Cut(stored, "\n")
 	return name, strings.Fields(list)
 }
+
+// nameOf returns the name of the type of a cause.
+func nameOf(c *statev1.Cause) string {
+	name, _, _ := strings.Cut(c.GetType(), "\n")
+	return name
+}
+
+// isNamed reports whether a type is stored with this name.
+func isNamed(t reflect.Type, name string) bool { return typeName(t) == name }
 
 // typeName returns the name of a type with the path of its package.
 func typeName(t reflect.Type) string {
@@ -53,18 +66,46 @@ func storedPackage(path string) string {
 	return path
 }
 
-// isRestored reports whether errors.As gets a type from the causes. Not so for the types that a stored error has itself, and for
-// those that no program can name. So the questions of this module about its own errors never end a run.
+// isRestored reports whether errors.As gets a type from the causes. Not so for the types that the error with the causes has itself, and
+// for those that no program can name.
 func isRestored(t reflect.Type) bool {
+	if t.Implements(reflect.TypeFor[Carrier]()) || t == reflect.TypeFor[*connect.Error]() {
+		return false
+	}
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()
-	}
-	if t == reflect.TypeFor[Final]() || t == reflect.TypeFor[connect.Error]() {
-		return false
 	}
 	pkg := t.PkgPath()
 	isOwn := strings.HasPrefix(pkg, module+"internal/") || strings.HasPrefix(pkg, module+"runtime/")
 	return token.IsExported(t.Name()) || (pkg != "errors" && pkg != "fmt" && !isOwn)
+}
+
+// isOfEngine reports whether the engine asks errors for a type. Its questions end no run for errors that may have been there.
+func isOfEngine(t reflect.Type) bool {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return strings.HasPrefix(t.PkgPath(), module+"runtime/") || t.PkgPath() == module+"state"
+}
+
+// mayHaveMovedTo reports whether t can be a type that had another name when an error was stored.
+func mayHaveMovedTo(t reflect.Type) bool {
+	return t.Kind() != reflect.Interface && isRestored(t) && !isOfEngine(t)
+}
+
+// canMove reports whether a stored name is that of a named type that a program may ask for under another name. Those of the engine
+// keep their names, and those of the packages errors and fmt have no exported ones.
+func canMove(name string) bool {
+	name = strings.TrimPrefix(name, "*")
+	rest, isOwn := strings.CutPrefix(name, module+"internal/")
+	isHidden := strings.HasPrefix(name, "errors.") || strings.HasPrefix(name, "fmt.") || (isOwn && !strings.HasPrefix(rest, "test/"))
+	return name != "" && !strings.HasPrefix(name, "struct {") && !isHidden
+}
+
+// mayMatchOthers reports whether the method Is of a type has to be asked about errors of other types. That of a gRPC status compares only
+// its own type.
+func mayMatchOthers(t reflect.Type) bool {
+	return isRestored(t) && t != reflect.TypeOf(grpcstatus.Error(grpccodes.Unknown, ""))
 }
 
 // methodsOf returns the methods of a type besides Error, with their signatures. It knows only names that are common in errors, because
