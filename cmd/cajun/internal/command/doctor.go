@@ -31,10 +31,7 @@ It reports these problems:
 It also gives warnings, hints or advice for:
   - a Go release with known vulnerabilities
   - workflow steps that ignore their idempotency key
-  - errors that lose their code in a handler, if the program uses connect-go v1 or gRPC
   - the other rules in docs/rules.md
-
-doctor compiles the program if it uses connect-go v1 or gRPC.
 
 With --cluster or --against, doctor prints a deployment plan: what is added, renamed or removed,
 what the nodes will build, and what a rollback would not revert. Unless it is harmless, a change

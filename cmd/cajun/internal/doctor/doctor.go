@@ -35,7 +35,7 @@ func Check(ctx context.Context, dir string) (Report, error) {
 	kinds, _ := kindsIn(set) // the generator explains the error
 	ofProcesses, hints := checkProcesses(p)
 	ofCode := slices.Concat(checkVersions(p), checkDuplicates(p), checkStale(p, set), checkOrphans(p))
-	ofRules := slices.Concat(checkSecrets(kinds), checkHandlers(p), checkCodes(p, kinds), checkHomes(p, homeKinds(kinds)))
+	ofRules := slices.Concat(checkSecrets(kinds), checkHandlers(p), checkHomes(p, homeKinds(kinds)))
 	ofProtos := p.inSettings(func(p *project) []Finding { return checkProtos(ctx, p) })
 
 	var ofSettings []Finding
