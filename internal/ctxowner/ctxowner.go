@@ -71,9 +71,19 @@ func Foreign(ctx context.Context) (_ Sort, isForeign bool) {
 	if _, isWayOut := owner.(Instance); isWayOut {
 		return sort, sort != Actor
 	}
+	return sort, !spells(spelled, owner)
+}
+
+// IsRunning reports whether the goroutine runs the code that owns ctx.
+func IsRunning(ctx context.Context) bool {
+	spelled, isRunning := read()
+	return isRunning && spells(spelled, ctx.Value(Key{}))
+}
+
+// spells reports whether a number from the stack is that of an owner.
+func spells(spelled uint64, owner any) bool {
 	number := numberOf(owner)
-	isOwn := number != 0 && number+uint64(sort) == spelled
-	return sort, !isOwn
+	return number != 0 && number+spelled%uint64(sorts) == spelled
 }
 
 // anchor is on the heap, as all owners are. Their addresses begin like its own, so a number needs only the digits that differ.

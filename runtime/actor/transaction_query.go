@@ -5,6 +5,7 @@ import (
 
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
+	"github.com/cajun-go/cajun/internal/ctxowner"
 )
 
 // This file refuses the queries whose result would contradict their transaction.
@@ -15,15 +16,15 @@ import (
 //
 // The store keeps no snapshot between two reads. So a function of Atomically, which promises a consistent view, gets one query.
 
-// queryOutside is the way out of each refusal.
-const queryOutside = "If the committed states are enough, pass the query a context from outside the transaction, such as Self.Context()"
+// queryOutside is the way out for a handler.
+const queryOutside = "If the committed states are enough for a handler, pass the query Self.Context()"
 
 // BeginQuery prepares a query for the actors of the kind with this name and identity. It returns a failure if the transaction of ctx does
 // not allow the query.
 func BeginQuery(ctx context.Context, name, identity string) *rpc.Failure {
 	t, s := Inside(ctx)
 	if t != nil {
-		return t.beginQuery(name, identity)
+		return t.beginQuery(ctx, name, identity)
 	}
 	if s != nil {
 		return s.beginQuery(name, identity)
@@ -32,7 +33,7 @@ func BeginQuery(ctx context.Context, name, identity string) *rpc.Failure {
 }
 
 // beginQuery is BeginQuery for a handler or a hook.
-func (t *Turn) beginQuery(name, identity string) *rpc.Failure {
+func (t *Turn) beginQuery(ctx context.Context, name, identity string) *rpc.Failure {
 	if fail := t.BeforeQuery(); fail != nil { // first, because the changes of earlier turns are no reason for a refusal
 		return fail
 	}
@@ -42,7 +43,8 @@ func (t *Turn) beginQuery(name, identity string) *rpc.Failure {
 
 	c := t.call
 	mayHaveChangedKind := c.activation.stateActor().Shard.Kind == identity && !c.method.spec.Options.NoSideEffects
-	if mayHaveChangedKind && t.hasChangedActor() {
+	// Another goroutine must not read the state, because the handler may write it meanwhile.
+	if mayHaveChangedKind && ctxowner.IsRunning(ctx) && t.hasChangedActor() {
 		return rpc.FailedPrecondition("the query of %s was not run, because it would miss what the handler has changed in its own actor, "+
 			"which is not committed yet: query before the change. %s", name, queryOutside)
 	}
@@ -59,8 +61,7 @@ func (s *Scope) beginQuery(name, identity string) *rpc.Failure {
 	defer s.mu.Unlock()
 	if s.hasQueried && !s.closed {
 		return rpc.FailedPrecondition("the query of %s was not run, because it would read another snapshot than the earlier query or page "+
-			"in this Atomically: read all that you need with one States, or query before Atomically, and call the actors inside it. %s",
-			name, queryOutside)
+			"in this Atomically: read all that you need with one States, or query before Atomically, and call the actors inside it", name)
 	}
 	s.hasQueried = true
 	return nil

@@ -22,7 +22,7 @@ type dependencies struct {
 }
 
 // noteOwnTurns makes the reply of the call depend on all turns that its actor has staged so far. Only the first note counts, because
-// the reply of a staged turn does not wait for the writes behind it, such as that of OnPassivate after a deletion. d may be nil.
+// the reply of a staged turn does not wait for the writes behind it. d may be nil.
 func (c *call) noteOwnTurns(d *durable) {
 	if !invariant.Enabled || d == nil {
 		return

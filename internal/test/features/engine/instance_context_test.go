@@ -35,24 +35,12 @@ type lives struct {
 	store *fencedStore
 	// construct runs in each constructor, and its error is that of the constructor.
 	construct func(*cajun.Self) error
-	// failsUndo makes the next OnUndo fail, so that the actor gets a new instance. isFull fills the memory.
-	failsUndo, isFull atomic.Bool
-	cycles            atomic.Uint64
+	// isFull fills the memory.
+	isFull atomic.Bool
+	cycles atomic.Uint64
 
 	selvesMu sync.Mutex
 	selves   []*cajun.Self
-}
-
-type livingCounter struct {
-	*counter
-	failsUndo func() bool
-}
-
-func (c livingCounter) OnUndo(context.Context) error {
-	if c.failsUndo() {
-		return errors.New("no repair")
-	}
-	return nil
 }
 
 func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives {
@@ -64,12 +52,11 @@ func newLives(t *testing.T, nodes int, construct func(*cajun.Self) error) *lives
 	s.on("passivate", func(_ context.Context, self *cajun.Self) error { self.Passivate(); return nil })
 	s.on("delete", func(ctx context.Context, self *cajun.Self) error { return self.Delete(ctx) })
 
-	failsUndo := func() bool { return l.failsUndo.Swap(false) }
-	host := probev1cajun.HostCounter(func(self *cajun.Self, state *probev1.CounterState) (*livingCounter, error) {
+	host := probev1cajun.HostCounter(func(self *cajun.Self, state *probev1.CounterState) (*counter, error) {
 		l.selvesMu.Lock()
 		l.selves = append(l.selves, self)
 		l.selvesMu.Unlock()
-		return &livingCounter{&counter{stage: s, self: self, state: state}, failsUndo}, l.construct(self)
+		return &counter{stage: s, self: self, state: state}, l.construct(self)
 	})
 	gauge := extend.WithConfig(func(c *engine.Config) error { c.Gauge = l; return nil })
 	cluster := harness.Start(t, nodes, host, gauge, cajun.WithState(l.store.wrap(memstate.New())), harness.Quiet())
@@ -144,7 +131,6 @@ func TestEndsOfInstances(t *testing.T) {
 		{"deletion", "deleted", func(l *lives) { l.mustRun("delete") }},
 		{"move", "moving", func(l *lives) { _ = l.Node(l.Owner(l.pid)).Drain(l.TB.Context()) }},
 		{"rollback", "rollback", func(l *lives) {
-			l.failsUndo.Store(true)
 			_ = l.run("fail")
 			l.mustRun("")
 		}},

@@ -177,3 +177,16 @@ func TestLoopInTransaction(t *testing.T) {
 		w.want("n00", 3, "")
 	})
 }
+
+// TestQueryOfGoroutineReadsNoState has a handler that changes its state beside the query. The race detector would report a comparison.
+func TestQueryOfGoroutineReadsNoState(t *testing.T) {
+	withCells(t, "", 1, func(w *cells) {
+		w.do("a", add(1), func(ctx context.Context, c *cell) error {
+			counted := make(chan error)
+			go func() { counted <- countCells(ctx, c) }()
+			c.state.Value++
+			return <-counted
+		})
+		w.want("a", 2, "")
+	})
+}
