@@ -3,6 +3,7 @@ package actor
 import (
 	"cmp"
 	"context"
+	"maps"
 	"runtime/debug"
 	"sync/atomic"
 
@@ -24,6 +25,8 @@ import (
 // turn, and may call any actor. Their next only approves: the operation goes on after they have returned, so their error never leaves an
 // effect.
 //
+// Only the replay of a stored reply is screened in its turn, because nothing else shows that the call is one.
+//
 // A screening changes no order, because a caller waits for each operation, and so does the outbox of a sender.
 
 // maxScreenings bounds the screenings that run on a node, including those that ignore the end of their context.
@@ -31,8 +34,10 @@ const maxScreenings = 4096
 
 // screening is one attempt of an operation on its way through the inbound interceptors.
 type screening struct {
-	info       rpc.Info
-	request    proto.Message
+	info    rpc.Info
+	request proto.Message
+	// reply is what next returns. It is nil for a one-way method.
+	reply      proto.Message
 	isApproved atomic.Bool
 }
 
@@ -47,7 +52,7 @@ func (s *Shard) needsScreening(c *call) bool {
 // deliverScreened screens the call of another node in the background, and then puts it into the mailbox or refuses it.
 func (s *Shard) deliverScreened(key string, c *call) {
 	s.node.Tasks.Go(func() {
-		fail := s.screen(context.Background(), key, c)
+		fail := s.screen(context.Background(), key, c, rpc.OperationOf(c.task))
 		if fail == nil {
 			fail = s.deliver(key, c)
 		}
@@ -59,7 +64,7 @@ func (s *Shard) deliverScreened(key string, c *call) {
 
 // screen returns nil if the inbound interceptors approve a call. It stops waiting for them at the deadline of the call, and at the end of
 // caller. They are abandoned then, like a handler that ignores its context.
-func (s *Shard) screen(caller context.Context, key string, c *call) *rpc.Failure {
+func (s *Shard) screen(caller context.Context, key string, c *call, op rpc.Operation) *rpc.Failure {
 	n := s.node
 	running := n.screenings.Add(1)
 	if running > maxScreenings {
@@ -70,7 +75,7 @@ func (s *Shard) screen(caller context.Context, key string, c *call) *rpc.Failure
 		return fail
 	}
 
-	run := s.newScreening(key, c)
+	run := s.newScreening(key, c, op)
 	deadline := cmp.Or(c.deadline, c.began.Add(n.CallTimeout))
 	ctx, cancel := context.WithDeadline(run.contextOn(n), deadline.Std())
 	defer cancel()
@@ -143,14 +148,19 @@ func (s *Shard) screeningPanicked(run *screening, recovered any) *rpc.Failure {
 
 // newScreening describes a call to the interceptors. They get a copy of its request, because each tick of a timer passes them again, and
 // their changes must not add up.
-func (s *Shard) newScreening(key string, c *call) *screening {
+func (s *Shard) newScreening(key string, c *call, op rpc.Operation) *screening {
 	spec := c.method.spec
 	run := &screening{request: proto.Clone(c.req)}
 	if run.request == nil { // a stored message without a payload
 		run.request = c.method.newRequest()
 	}
+	if spec.Name == rpc.TaskMethodName {
+		run.reply = new(statev1.DeadList)
+	} else if spec.Replies() {
+		run.reply = spec.Reply().New().Interface()
+	}
 
-	run.info = rpc.Info{Kind: spec.Kind.Name, Key: key, Method: spec.Name, Operation: rpc.OperationOf(c.task).String(), Name: s.kind.operandOf(c),
+	run.info = rpc.Info{Kind: spec.Kind.Name, Key: key, Method: spec.Name, Operation: op.String(), Name: s.kind.operandOf(c),
 		ID: c.callID().String(), Level: c.Level, Repeat: c.repeat, Peer: s.node.Session.ID(), Values: c.Headers, Origin: run}
 	if c.callKey != "" {
 		run.info.ID = rpc.ActorID{Kind: s.id.Kind, Key: key}.Path() + "/" + c.method.identity() + "/" + run.info.ID
@@ -161,8 +171,11 @@ func (s *Shard) newScreening(key string, c *call) *screening {
 	return run
 }
 
-// operandOf returns the name of the timer that an operation is about, or the present name of the method of its workflow or queue.
+// operandOf returns the name of the timer that an operation is about, or the present name of the method of its workflow, queue or call.
 func (k *Hosted) operandOf(c *call) string {
+	if c.task.Kind == link.TaskCall {
+		return c.method.spec.Name
+	}
 	name := c.task.Name
 	if k.namesTimer(c.task.Kind) {
 		return name
@@ -187,11 +200,30 @@ func (run *screening) contextOn(n *node) context.Context {
 	return context.WithValue(ctx, screeningKey{}, run)
 }
 
-// approve is the next of a screening. Its reply is empty, or nil for the one-way method of a timer.
+// approve is the next of a screening.
 func (run *screening) approve() proto.Message {
 	run.isApproved.Store(true)
-	if run.info.Method != rpc.TaskMethodName {
+	return run.reply
+}
+
+// screenReplay screens a call that is about to get a stored reply, because another caller may know its idempotency key. A node repeats the
+// call of a workflow until that ends, so only its first attempt is screened.
+func (c *call) screenReplay() *rpc.Failure {
+	a := c.activation
+	awaitsWorkflow := c.repeat && c.method.spec.IsSlow()
+	if !c.mayBeOfOtherCaller() || awaitsWorkflow {
 		return nil
 	}
-	return new(statev1.DeadList)
+	a.shard.node.workers.Yield(a)
+	return a.shard.screen(c.turn(), a.self.key, c, rpc.CallReplay)
+}
+
+// mayBeOfOtherCaller reports whether a call can repeat one of another caller, and the inbound interceptors have to decide if it gets that reply.
+func (c *call) mayBeOfOtherCaller() bool {
+	return c.callKey != "" && c.task.Kind == link.TaskCall && c.activation.shard.node.inbound != nil
+}
+
+// sharesResultOf reports whether c repeats a running or queued call, and may get its result without passing the interceptors itself.
+func (c *call) sharesResultOf(other *call) bool {
+	return c.isRepeatOf(other) && (!other.mayBeOfOtherCaller() || maps.Equal(c.Headers, other.Headers))
 }

@@ -78,7 +78,7 @@ type Wait struct {
 	timer   *time.Timer
 	// searches counts the searches so far. Only they use these fields.
 	searches int
-	breaker          deadlock.Breaker
+	breaker  deadlock.Breaker
 }
 
 // BeginWait registers a call that goes to the node with this session. Either the handler of t waits for it, or else s. The caller
@@ -87,7 +87,6 @@ func (sys *System) BeginWait(t *Turn, s *Scope, o *rpc.Call, session string) *Wa
 	return sys.beginWait(&Wait{turn: t, scope: s, to: o.StateActor(), call: o.CallID, session: session,
 		isJoined: o.Transaction != nil, stores: o.Task.Kind == link.TaskStore, onlyReads: o.Method.Options.NoSideEffects})
 }
-
 
 // beginWaitForMessages registers that a call of the handler waits for the earlier messages to its actor. The caller must call
 // Wait.End.
@@ -214,7 +213,6 @@ func (w *Wait) search() {
 	}
 }
 
-
 // noteSharing adds a long wait to ws.sharing if it belongs there. s is its transaction, or nil.
 func (ws *waits) noteSharing(w *Wait, s *Scope) {
 	ws.mu.Lock()
@@ -241,7 +239,6 @@ func (ws *waits) describeSharing() (holders []*linkv1.Holder) {
 	}
 	return holders
 }
-
 
 // ask implements deadlock.Ask.
 func (w *Wait) ask(ctx context.Context, session string, q *linkv1.WaitQuestion) *linkv1.WaitAnswer {

@@ -3,9 +3,9 @@ package actor
 import (
 	"context"
 
+	"github.com/cajun-go/cajun/internal/ctxowner"
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/commit/journal"
-	"github.com/cajun-go/cajun/internal/ctxowner"
 )
 
 // This file refuses the queries whose result would contradict their transaction.

@@ -80,8 +80,6 @@ func (b *Breaker) Break(ctx context.Context, ask Ask, call *linkv1.Wait) (isAler
 	return time.Since(b.found) < alertTime
 }
 
-
-
 // breakDeadlock takes the mildest way that helps. isConfirmed is true if the search before has found the same deadlock.
 func (b *Breaker) breakDeadlock(ctx context.Context, ask Ask, c cycle, isConfirmed bool) {
 	parties := c.parties()

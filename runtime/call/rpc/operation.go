@@ -33,6 +33,8 @@ const (
 	QueueRetry
 	QueueSkip
 	QueueClear
+	// CallReplay is a call whose idempotency key has a stored reply. The actor's node notices that, so no task has this number.
+	CallReplay
 )
 
 // operations is immutable. SetLimits has no task of its own, because it never leaves its turn.
@@ -59,6 +61,7 @@ var operations = [...]struct {
 	QueueRetry:      {"Queue.Retry", link.TaskRetryQueue},
 	QueueSkip:       {"Queue.Skip", link.TaskSkipInQueue},
 	QueueClear:      {"Queue.Clear", link.TaskClearQueue},
+	CallReplay:      {name: "Call.Replay"},
 }
 
 // OperationOf returns the operation that a task stands for, or NoOperation.

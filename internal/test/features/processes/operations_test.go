@@ -681,3 +681,37 @@ func TestStoredOperationStaysGuarded(t *testing.T) {
 		}
 	}, cajun.WithInbound(refuse))
 }
+
+// TestRecordedReplyStaysGuarded has another tenant that knows an idempotency key and its request.
+func TestRecordedReplyStaysGuarded(t *testing.T) {
+	withTenants(t, func(w *tenants) {
+		as := func(tenant, key string) context.Context {
+			return cajun.WithIdempotencyKey(cajun.WithHeader(w.Context(), "tenant", tenant), key)
+		}
+		for node := range 2 {
+			key := fmt.Sprint("acme/", node)
+			pid := tenantPid{cajun.NewPid(w.Node(node), w.kind, key), w}
+			w.locked(func() {
+				w.handlers[key] = func(context.Context, cajun.Caller) error { time.Sleep(time.Second); return nil }
+			})
+
+			for name, call := range map[string]func(context.Context, *wrappedString) (*wrappedString, error){"Do": pid.Do, "Report": pid.Report} {
+				steal := func() {
+					if reply, err := call(as("globex", name), say("order")); connect.CodeOf(err) != connect.CodePermissionDenied {
+						w.Errorf("%s: another tenant gets %v, %v", name, reply, err)
+					}
+				}
+				var during sync.WaitGroup
+				during.Go(func() { <-time.After(100 * time.Millisecond); steal() })
+				first, err := call(as("acme", name), say("order"))
+				during.Wait()
+				steal()
+
+				again, errAgain := call(as("acme", name), say("order"))
+				if err != nil || errAgain != nil || again.GetValue() != first.GetValue() {
+					w.Errorf("%s: the tenant gets %v, %v, and then %v, %v", name, first, err, again, errAgain)
+				}
+			}
+		}
+	})
+}
