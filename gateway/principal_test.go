@@ -74,7 +74,7 @@ func (w *witnesses) lab() *dryrun.Lab {
 		},
 		"Step": func(ctx context.Context, _ *dryrun.Account, path string) error {
 			to := labv1cajun.NewAccountPid(w.node.Load(), "k")
-			return errors.Join(w.note(ctx, nil, "step before "+path), run(ctx, to, relay("call of a step before "+path)))
+			return errors.Join(w.note(ctx, nil, "step before "+path), run(cajun.WithIdempotencyKey(ctx, path), to, relay("call of a step before "+path)))
 		},
 		"all": func(ctx context.Context, a *dryrun.Account, _ string) error {
 			once := cajun.WithLevel(ctx, cajun.ExactlyOnce)

@@ -2,10 +2,12 @@ package actor
 
 import (
 	"errors"
+	"math/rand/v2"
 	"time"
 
 	"github.com/cajun-go/cajun/runtime/call/rpc"
 	"github.com/cajun-go/cajun/runtime/call/telemetry"
+	"github.com/cajun-go/cajun/runtime/commit/transaction"
 )
 
 // This file runs OnPassivate, which only actors without a state have.
@@ -27,6 +29,10 @@ func (a *activation) runPassivator(rules *workRules) {
 		}
 	}
 
+	// A second run finds the fields that the first one has left. So the first one locks what it reads, and is older than other transactions.
+	h.attempt = 1
+	h.age = transaction.Age{Began: 1, Random: rand.Uint64()}
+
 	end := time.Now().Add(passivationRetries)
 	for {
 		err := a.runGuarded(h)
@@ -37,13 +43,14 @@ func (a *activation) runPassivator(rules *workRules) {
 		}
 
 		h.attempt++
+		a.warnOfLoss("OnPassivate runs again, because its transaction was rolled back; what it has removed from its fields is lost")
 		if retry.scope != nil {
 			h.age = retry.scope.nextAge()
 		}
 		if a.loadState() == outdated {
 			a.dropFailed()
 		}
-		if a.actor == nil || !turnBackoff.Wait(a.shard.ctx, h.attempt) {
+		if a.actor == nil || !turnBackoff.Wait(a.shard.ctx, h.attempt-1) {
 			a.logPassivation(err)
 			return
 		}

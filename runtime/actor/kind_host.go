@@ -49,7 +49,7 @@ type Host struct {
 // errPassivatesState is why an actor type is refused.
 var errPassivatesState = errors.New("an actor with a state cannot have OnPassivate, because a rollback or a crash would lose what it saves: " +
 	"change the state in the handlers, with the option store_within if that is frequent, and clean up with " +
-	"context.AfterFunc(self.Context(), …) in the constructor")
+	"context.AfterFunc(self.Context(), …) in OnActivate")
 
 // keepsInstances reports whether the kind has the option UNDO_KEEP.
 func (h *Host) keepsInstances() bool {

@@ -42,10 +42,17 @@ func (a *activation) hookFor(c *call, h hook) hook {
 // takesHook reports whether the hook of a first instance joins the transaction of c, which may be nil.
 func (c *call) takesHook() bool { return c != nil && c.activation.hookFor(c, hook{}).joins }
 
+// hookWork is the work of a hook.
+type hookWork struct {
+	noWork
+	// before is the encoded state that the hook has found.
+	before []byte
+}
+
 // newHookCall returns the running call whose turn is the context of a hook.
-func (a *activation) newHookCall(h hook) *call {
+func (a *activation) newHookCall(h hook, before []byte) *call {
 	c := &call{activation: a, method: a.shard.kind.taskMethod, durable: a.durable,
-		callExtras: newExtras(h.rules, noWork{}), attributes: new(attributes), replyTo: &replyTo{caller: a.shard.ctx}}
+		callExtras: newExtras(h.rules, &hookWork{before: before}), attributes: new(attributes), replyTo: &replyTo{caller: a.shard.ctx}}
 	c.deadline = mono.Now().Add(a.shard.node.CallTimeout)
 	c.attempt = h.attempt
 	c.age = h.age

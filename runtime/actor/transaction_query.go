@@ -1,6 +1,7 @@
 package actor
 
 import (
+	"bytes"
 	"context"
 
 	"github.com/cajun-go/cajun/internal/ctxowner"
@@ -90,15 +91,24 @@ func (s *Scope) hasChanged(identity string) bool {
 	return false
 }
 
-// hasChangedActor reports whether the handler is running, and has changed the state of its actor or deleted it.
+// hasChangedActor reports whether the handler is running, and has changed the state of its actor, or has created or deleted it.
 func (t *Turn) hasChangedActor() (hasChanged bool) {
 	_ = t.withEffects(func(e *effects) *rpc.Failure { // the turn cannot end meanwhile, so no other one uses the state
 		if !e.closed && !t.IsOver() && e.durable != nil {
-			hasChanged = e.deletes() || e.changesStateInHook() || e.durable.isChanged()
+			createsByRow := e.rows.HasWrites() && !e.durable.exists()
+			hasChanged = e.deletes() || e.changesStateInHook() || createsByRow || t.call.hasChangedState(e.durable)
 		}
 		return nil
 	})
 	return hasChanged
+}
+
+// hasChangedState reports whether the running code has changed the state. A hook has found it with the defaults of the constructor.
+func (c *call) hasChangedState(d *durable) bool {
+	if hook, isHook := c.work.(*hookWork); isHook {
+		return !bytes.Equal(d.presentState(), hook.before)
+	}
+	return d.isChanged()
 }
 
 // keepsState reports whether the write of a joined call is that of a read, and follows no change of its transaction.

@@ -56,8 +56,24 @@ func (d *Dispatcher) refuseContext(why string) error {
 	return rpc.FailedPrecondition("nothing was done, because %s", why).WithCause(process.ErrForeignContext).Err()
 }
 
-// staysOutside reports whether a call is outside of the transaction of its caller with each context. To read the stack would cost more than
-// such a call.
+// checkContextOf is CheckContext for a call. One that declares AT_MOST_ONCE leaves the transaction of a handler with each context, and is safe
+// in a step. But a preview contains it, and a replay would repeat it.
+func (d *Dispatcher) checkContextOf(ctx context.Context, o *outgoing) error {
+	if !d.staysOutside(o) {
+		return d.CheckContext(ctx)
+	}
+	if !d.Actors.CanRollBack() { // to read the stack would cost more than such a call
+		return nil
+	}
+
+	sort, isForeign := ctxowner.Foreign(ctx)
+	if isForeign && (sort == ctxowner.Transaction || sort == ctxowner.Workflow) {
+		return d.refuseContext(whyForeign(sort))
+	}
+	return nil
+}
+
+// staysOutside reports whether a call is outside of the transaction of a handler with each context.
 func (d *Dispatcher) staysOutside(o *outgoing) bool {
 	isRaised := o.options.level > guarantee.AtMostOnce || o.options.key != nil
 	if o.Task.Kind != link.TaskCall || isRaised || o.Method.Declared(d.Delivery) > guarantee.AtMostOnce {
@@ -80,24 +96,50 @@ func (d *Dispatcher) refuseOtherCluster(o *outgoing, turn *actor.Turn, scope *ac
 // repeating it. scope is that of a function of Atomically in the step, or nil.
 func (o *outgoing) checkCallOfStep(ctx context.Context, scope *actor.Scope) *rpc.Failure {
 	spec := o.Method
-	isPreview := scope != nil && scope.IsPreview()                                 // an approval is used once
-	runsMethod := o.Task.Kind == link.TaskCall || o.Task.Kind == link.TaskSchedule // a timer can fire between two attempts
-	if !runsMethod || o.Level != guarantee.ExactlyOnce || spec.IsSlow() || isPreview {
+	isPreview := scope != nil && scope.IsPreview() // an approval is used once
+	if !o.isHarmedByRepeats() || spec.IsSlow() || isPreview {
 		return nil
 	}
 
 	if o.options.key == nil {
-		return rpc.FailedPrecondition("%s was not called, because it is EXACTLY_ONCE, and each attempt of the step would call it again: "+
-			"call it in a Turn, or pass the key of the step with cajun.WithIdempotencyKey(ctx, key). If repeats do no harm, declare "+
-			"DELIVERY_AT_LEAST_ONCE", spec.Path()).WithCause(process.ErrNeedsKey)
+		return refuseInStep(ctx, "%s was not called, because it has to take effect once, and each attempt of the step would call it "+
+			"again: call it in a Turn, or pass this call the key of the step with cajun.WithIdempotencyKey(ctx, key). If repeats of "+
+			"a method do no harm, declare DELIVERY_AT_LEAST_ONCE", o.subject())
 	}
 
 	use := process.KeyUse{Actor: o.ActorID, Key: o.options.key.key, Transaction: scope}
 	o.freeKey = process.UseKey(ctx, use)
 	if o.freeKey == nil {
-		return rpc.FailedPrecondition("%s was not called, because this attempt of the step has used its idempotency key for another call "+
+		return refuseInStep(ctx, "%s was not called, because this attempt of the step has used its idempotency key for another call "+
 			"of the actor, so only one of them would take effect: give each call its own key, such as key + \"/2\", or make the calls "+
-			"in a Turn", spec.Path()).WithCause(process.ErrNeedsKey)
+			"in a Turn", o.subject())
 	}
 	return nil
+}
+
+// isHarmedByRepeats reports whether a second request like this one would have a second effect that its method does not allow.
+func (o *outgoing) isHarmedByRepeats() bool {
+	switch o.Task.Kind {
+	case link.TaskCall, link.TaskSchedule: // a timer can fire between two attempts
+		return o.Level == guarantee.ExactlyOnce
+	case link.TaskRunTimer, link.TaskSkipTimer, link.TaskSkipInQueue:
+		return true
+	}
+	return false
+}
+
+// subject names a request in an error.
+func (o *outgoing) subject() string {
+	if o.Task.Kind.NamesMethod() {
+		return o.Method.Path()
+	}
+	return rpc.OperationOf(o.Task).String()
+}
+
+// refuseInStep returns the failure of a call that lacks a key of its own. The workflow becomes a dead letter, whatever the step does with the
+// error, because it would look like an answer of the actor.
+func refuseInStep(ctx context.Context, format string, args ...any) *rpc.Failure {
+	fail := rpc.FailedPrecondition(format, args...).WithCause(process.ErrNeedsKey)
+	process.NoteRefusal(ctx, fail.Err())
+	return fail
 }

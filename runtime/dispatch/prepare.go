@@ -119,8 +119,8 @@ func (d *Dispatcher) join(ctx context.Context, o *outgoing) (fail *rpc.Failure) 
 	case spec.IsSlow() && isNested:
 		return rpc.HandlerAwaitsProcess(spec)
 	case spec.IsSlow() && o.options.key == nil && isStep(ctx):
-		return rpc.FailedPrecondition("%s was not called, because it is a process, and each attempt of the step would start another one: "+
-			"call cajun.Await instead of the step, or pass the key of the step with cajun.WithIdempotencyKey", spec.Path()).WithCause(process.ErrNeedsKey)
+		return refuseInStep(ctx, "%s was not called, because it is a process, and each attempt of the step would start another one: "+
+			"call cajun.Await instead of the step, or pass the key of the step with cajun.WithIdempotencyKey", spec.Path())
 	case turn != nil:
 		o.turn = turn
 		o.joined, fail = turn.Join(ctx, &o.Call)

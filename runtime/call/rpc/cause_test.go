@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"reflect"
@@ -109,6 +110,37 @@ func TestServerOfV1SendsPublicError(t *testing.T) {
 		if body := response.Body.String(); !strings.HasPrefix(body, wanted) || strings.Contains(body, "secret") {
 			t.Errorf("the client gets %s, want %s", body, wanted)
 		}
+	}
+}
+
+type roundTrip func(*http.Request) (*http.Response, error)
+
+func (f roundTrip) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+// TestErrorOfV1ClientIsPrivate has a handler that returns the error of a real client.
+func TestErrorOfV1ClientIsPrivate(t *testing.T) {
+	transports := map[string]roundTrip{"no connection": func(*http.Request) (*http.Response, error) { return nil, errors.New("dial secret: refused") }}
+	for _, status := range []int{400, 401, 403, 404, 429, 500, 503} {
+		transports[fmt.Sprint(status)] = func(r *http.Request) (*http.Response, error) {
+			return &http.Response{StatusCode: status, Status: fmt.Sprint(status, " secret"), Body: io.NopCloser(strings.NewReader("no")), Request: r}, nil
+		}
+	}
+	for name, transport := range transports {
+		for _, protocol := range []connectv1.ClientOption{connectv1.WithProtoJSON(), connectv1.WithGRPC(), connectv1.WithGRPCWeb()} {
+			client := connectv1.NewClient[emptypb.Empty, emptypb.Empty](&http.Client{Transport: transport}, "http://secret.test/a.B/C", protocol)
+			_, err := client.CallUnary(t.Context(), connectv1.NewRequest(new(emptypb.Empty)))
+			fail := rpc.HandlerError(err)
+			if public, _ := rpc.Public(fail.Err()); strings.Contains(public.Message(), "secret") || !fail.InternalText {
+				t.Errorf("%s: for %v, clients get %v", name, err, public)
+			}
+		}
+	}
+}
+
+func TestProgramsOwnV1ErrorKeepsItsCode(t *testing.T) {
+	ofCall := rpc.ForProgram(rpc.HandlerError(errors.New("secret")).Err())
+	if code := connectv1.CodeOf(rpc.ForProgram(connectv1.NewError(connectv1.CodeNotFound, ofCall))); code != connectv1.CodeNotFound {
+		t.Errorf("the code is %v", code)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"connectrpc.com/connect/v2"
 	"connectrpc.com/connect/v2/connectproto"
 
+	connectv1 "connectrpc.com/connect"
 	cajunv1 "github.com/cajun-go/cajun/gen/cajun/v1"
 )
 
@@ -216,8 +217,9 @@ func ForProgram(err error) error {
 		return err
 	}
 	e, _ := errors.AsType[*connect.Error](err)
+	_, hasOwnCode := firstCoded(err).(*connectv1.Error) // the program has wrapped the error of a call
 	switch {
-	case e == nil, !hasStatus(e), IsForeign(e):
+	case e == nil, !hasStatus(e), IsForeign(e), hasOwnCode:
 		return err
 	case e.IsRemote(), !isPrivate(e):
 		return &callError{err}

@@ -3,7 +3,7 @@ package rpc
 import (
 	"errors"
 	"io"
-	"net/url"
+	"regexp"
 
 	connectv1 "connectrpc.com/connect"
 	"connectrpc.com/connect/v2"
@@ -100,16 +100,29 @@ func firstCoded(err error) error {
 	return nil
 }
 
-// fromV1 converts an error of connect-go v1. As in v2, that of a client is remote: a server has sent it, or the HTTP client has failed.
+// fromV1 converts an error of connect-go v1. As in v2, that of a client is remote.
 func fromV1(v1 *connectv1.Error) *connect.Error {
 	e := connect.NewError(connect.Code(v1.Code()), v1.Message()).WithCause(v1.Unwrap())
 	for _, d := range v1.Details() {
 		e = e.WithDetail(&connect.ErrorDetail{Type: d.Type(), Value: d.Bytes()})
 	}
-	if connectv1.IsWireError(v1) || HasOwnMark[*url.Error](v1) {
+	if mayBeOfClient(v1) {
 		return e.WithRemote()
 	}
 	return e
+}
+
+// httpStatus matches the text of the error that a client of connect-go v1 makes of a response without an error of Connect.
+var httpStatus = regexp.MustCompile(`^(HTTP status )?[1-5]\d\d\b`)
+
+// mayBeOfClient reports whether a client of connect-go v1 may have returned the error. That version marks only those that a server has sent.
+// So each code of a failed connection counts, because its text has addresses.
+func mayBeOfClient(v1 *connectv1.Error) bool {
+	switch v1.Code() {
+	case connectv1.CodeUnavailable, connectv1.CodeDeadlineExceeded, connectv1.CodeCanceled, connectv1.CodeUnknown, connectv1.CodeInternal:
+		return true
+	}
+	return connectv1.IsWireError(v1) || httpStatus.MatchString(v1.Message())
 }
 
 // ForConnectClient is ForProgram for a client of Connect. That takes each error that matches io.EOF for the end of a stream.

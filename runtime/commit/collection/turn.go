@@ -82,6 +82,9 @@ func (t *Turn) Changes() *Changes {
 	return t.own.orNil()
 }
 
+// HasWrites reports whether the turn, which may be nil, has put or deleted a row so far.
+func (t *Turn) HasWrites() bool { return t != nil && t.own.orNil() != nil }
+
 // Header returns the header of a collection.
 func (t *Turn) Header(number uint32) Header {
 	h, _ := t.own.headers.Live(number)

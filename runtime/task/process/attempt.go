@@ -250,6 +250,9 @@ func (s *Step) runFunc(ctx context.Context, returned chan<- outcome, f func() ([
 	}()
 	goroutines.RunMarked(returned, func() { o.value, o.err = s.runAsOwner(ctx, f) })
 	hasReturned = true
+	if refusal := refusalOf(ctx); refusal != nil {
+		o = outcome{err: refusal}
+	}
 }
 
 // runAsOwner calls f as the code of the Step or Turn that has got ctx.
@@ -273,9 +276,11 @@ func (s *Step) Judge(err error, isFinal bool) (result *statev1.Failure, end erro
 		return nil, ErrStopped
 	case IsMistake(err):
 		return nil, fmt.Errorf("%s: %w", s.Name, err)
+	case errors.Is(err, ErrNeedsKey), errors.Is(err, ErrForeignContext): // even as Final, because the code would take it for an answer
+		return nil, Mistake("%s: %w", s.Name, err)
 	case IsFinal(err), isFinal, s.isDeadlockVictim(err):
 		return s.Run.Process.stepFailure(err), nil
-	case errors.Is(err, ErrTurnIsFull) && s.Kind == statev1.Step_KIND_TURN, errors.Is(err, ErrNeedsKey), errors.Is(err, ErrForeignContext):
+	case errors.Is(err, ErrTurnIsFull) && s.Kind == statev1.Step_KIND_TURN:
 		return nil, Mistake("%s: %w", s.Name, err)
 	}
 	return nil, nil

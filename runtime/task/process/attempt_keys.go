@@ -1,6 +1,7 @@
 package process
 
 import (
+	"cmp"
 	"context"
 	"sync"
 
@@ -24,6 +25,8 @@ type KeyUse struct {
 type usedKeys struct {
 	mu   sync.Mutex
 	uses map[KeyUse]struct{}
+	// refusal is the error of the first call that has lacked a key, or nil.
+	refusal error
 }
 
 // UseKey notes a call of the attempt that ctx belongs to. It returns nil if the attempt has such a call already. Otherwise call free if
@@ -47,4 +50,20 @@ func UseKey(ctx context.Context, use KeyUse) (free func()) {
 		defer used.mu.Unlock()
 		delete(used.uses, use)
 	}
+}
+
+// NoteRefusal makes err the result of the attempt that ctx belongs to.
+func NoteRefusal(ctx context.Context, err error) {
+	used := ctx.Value(attemptKey{}).(attemptValue).keys
+	used.mu.Lock()
+	defer used.mu.Unlock()
+	used.refusal = cmp.Or(used.refusal, err)
+}
+
+// refusalOf returns the error of NoteRefusal, or nil.
+func refusalOf(ctx context.Context) error {
+	used := ctx.Value(attemptKey{}).(attemptValue).keys
+	used.mu.Lock()
+	defer used.mu.Unlock()
+	return used.refusal
 }

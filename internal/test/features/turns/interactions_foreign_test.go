@@ -389,6 +389,24 @@ func TestStepNeedsKey(t *testing.T) {
 		check(name+" with key", 1, "", func(w *cells, ctx context.Context, key string, s script) error { return send(w, keyed(ctx, key), s) })
 	}
 
+	check("refusal as Final", 0, needsKey, func(w *cells, ctx context.Context, _ string, s script) error { return cajun.Final(credit(w, ctx, s)) })
+	check("ignored refusal", 0, needsKey, func(w *cells, ctx context.Context, _ string, s script) error {
+		_ = credit(w, ctx, s)
+		return nil
+	})
+	check("foreign context as Final", 0, inStep, func(w *cells, _ context.Context, _ string, s script) error {
+		return cajun.Final(credit(w, context.Background(), s))
+	})
+	trigger := func(w *cells, ctx context.Context, key string, s script, with func(context.Context) context.Context) error {
+		err := cajun.Schedule(keyed(ctx, key+"/set"), w.cell("payee").Tell, s, cajun.Timer{Name: "t", After: 48 * time.Hour, Every: 48 * time.Hour})
+		return errors.Join(err, cajun.TimerOf(w.cell("payee"), "t").Trigger(with(ctx)))
+	}
+	check("Trigger", 0, needsKey, func(w *cells, ctx context.Context, key string, s script) error {
+		return trigger(w, ctx, key, s, func(ctx context.Context) context.Context { return ctx })
+	})
+	check("Trigger with key", 1, "", func(w *cells, ctx context.Context, key string, s script) error {
+		return trigger(w, ctx, key, s, func(ctx context.Context) context.Context { return keyed(ctx, key) })
+	})
 	check("Atomically", 0, needsKey, func(w *cells, ctx context.Context, _ string, s script) error {
 		return cajun.Atomically(ctx, w.Node(0), func(ctx context.Context) error { return credit(w, ctx, s) })
 	})
@@ -418,5 +436,18 @@ func TestStepNeedsKey(t *testing.T) {
 			return nil
 		}
 		return credit(w, keyed(ctx, key), s)
+	})
+}
+
+func TestAtMostOnceEscapesNoPreviewAndNoReplay(t *testing.T) {
+	withCells(t, "", 1, func(w *cells) {
+		escape := func() error { return errOf(w.cell("b").Try(w.ctx, w.script(add(1)))) }
+		harness.WantError(w, errOf(cajun.Preview(w.ctx, w.Node(0), "what if", func(context.Context) error { return escape() })), "another context")
+		w.flow(func(*cajun.Process[*cell]) error {
+			harness.WantError(w, escape(), "between its steps")
+			return nil
+		})
+		time.Sleep(time.Second)
+		w.want("b", 0, "")
 	})
 }

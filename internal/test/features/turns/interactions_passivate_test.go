@@ -116,21 +116,50 @@ func TestOnPassivateIsTransaction(t *testing.T) {
 	})
 }
 
-// TestOnPassivateRunsAgain has an actor that changes between the read of the hook and its commit.
+// TestOnPassivateLosesNoFlush has a hook that clears what it has flushed, and writers that want an actor which it has read.
+func TestOnPassivateLosesNoFlush(t *testing.T) {
+	for _, key := range []string{"a", "b", "c", "d"} { // on both nodes
+		withVisitors(t, key, 2, func(w *cells) {
+			w.onPassivate["v"] = all(read(key), pause(100*time.Millisecond), func(ctx context.Context, c *cell) error {
+				err := call("total", add(c.state.Value))(ctx, c)
+				if err == nil {
+					c.state.Value = 0
+				}
+				return err
+			}, pause(100*time.Millisecond))
+			together(func() {
+				w.do("older", pause(time.Millisecond), read("other"), pause(150*time.Millisecond), call(key, add(1)))
+			},
+				func() { time.Sleep(10 * time.Millisecond); w.check(w.visit(w.ctx, "v", add(7), leave)) },
+				func() { time.Sleep(50 * time.Millisecond); w.do(key, add(1)) })
+			time.Sleep(time.Second)
+			w.want("total", 7, "")
+			w.want(key, 2, "")
+		})
+	}
+}
+
+// TestOnPassivateRunsAgain has an actor whose node dies between the read of the hook and its commit.
 func TestOnPassivateRunsAgain(t *testing.T) {
 	for name, end := range map[string]handler{"Passivate": leave, "deletion": remove} {
-		for _, key := range []string{"a", "b", "c", "d"} { // on both nodes
-			withVisitors(t, name+" "+key, 2, func(w *cells) {
-				var runs atomic.Int32
-				w.onPassivate["v"] = all(count(&runs), read(key), pause(20*time.Millisecond), call("lobby", add(1)))
-				together(func() { w.check(w.visit(w.ctx, "v", end)) }, func() { time.Sleep(15 * time.Millisecond); w.do(key, add(1)) })
-				time.Sleep(time.Second)
-				w.want("lobby", 1, "")
-				if runs.Load() != 2 {
-					w.Errorf("the hook has run %d times, want 2", runs.Load())
-				}
-			})
-		}
+		withVisitors(t, name, 3, func(w *cells) {
+			w.check(w.visit(w.ctx, "v"))
+			victim := (w.Owner(cajun.NewPid(w.Node(0), visitorKind, "v")) + 1) % 3
+			if victim == 0 {
+				victim = 1
+			}
+			price := w.on(victim)
+
+			var runs atomic.Int32
+			w.onPassivate["v"] = all(count(&runs), call(price, add(1)), pause(900*time.Millisecond), read(price), call("lobby", add(1)))
+			together(func() { w.check(w.visit(w.ctx, "v", end)) }, func() { time.Sleep(100 * time.Millisecond); w.Kill(victim) })
+			time.Sleep(time.Minute)
+			w.want("lobby", 1, "")
+			w.want(price, 1, "")
+			if runs.Load() < 2 {
+				w.Error("the kill has missed the hook")
+			}
+		})
 	}
 }
 

@@ -172,7 +172,7 @@ func TestLoopInTransaction(t *testing.T) {
 		}
 		w.do("a", func(ctx context.Context, c *cell) error { return loop(ctx, c.Self, func() { c.state.Value++ }) })
 		w.check(cajun.Atomically(w.ctx, w.Node(0), func(ctx context.Context) error {
-			return loop(ctx, w.Node(0), func() { w.do("new", add(1)) })
+			return loop(ctx, w.Node(0), func() { harness.Aside(func() { w.do("new", add(1)) }) })
 		}))
 		w.want("n00", 3, "")
 	})
@@ -188,5 +188,20 @@ func TestQueryOfGoroutineReadsNoState(t *testing.T) {
 			return <-counted
 		})
 		w.want("a", 2, "")
+	})
+}
+
+func TestQueryAfterFirstRow(t *testing.T) {
+	withCells(t, "", 1, func(w *cells) {
+		w.do("a", put("first"), queries(missesHandler))
+		w.do("a", put("second"), queries(""))
+	})
+}
+
+func TestQueryOfHookIgnoresDefaults(t *testing.T) {
+	withCells(t, "", 1, func(w *cells) {
+		w.onConstruct = func(c *cell) { c.state.Notes = "default" }
+		w.onActivate["a"] = all(queries(""), add(1), queries(missesHandler))
+		w.want("a", 1, "default")
 	})
 }
