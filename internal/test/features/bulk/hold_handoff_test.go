@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"connectrpc.com/connect/v2"
 	"google.golang.org/protobuf/types/known/emptypb"
 
 	"github.com/cajun-go/cajun"
@@ -37,7 +38,9 @@ func (h *hooked) ask(ctx context.Context, hook string) error {
 		return nil
 	}
 	_, err := tenantsv1cajun.NewInvoicePid(h.self, asked).Run(ctx, new(tenantsv1.Request))
-	h.results <- err
+	if connect.CodeOf(err) != connect.CodeAborted { // otherwise the hook runs again
+		h.results <- err
+	}
 	return err
 }
 

@@ -76,7 +76,9 @@ func TestCheckAgreesWithTheOwner(t *testing.T) {
 			want  string // an outcome, or a part of a refusal
 		}{
 			{stateStep("acme/1", update, &invoice{Cents: 1}), "MISSING"},
-			{stateStep("acme/1", insert, &invoice{}), "UNCHANGED"},
+			{stateStep("acme/empty", insert, &invoice{}), "DONE"},
+			{stateStep("acme/empty", insert, &invoice{}), "UNCHANGED"},
+			{stateStep("acme/empty", insert, &invoice{Cents: 1}), "EXISTS"},
 			{stateStep("acme/1", insert, &invoice{Cents: 1, Number: "A"}), "DONE"},
 			{stateStep("acme/1", insert, &invoice{Cents: 1, Number: "A"}), "UNCHANGED"},
 			{stateStep("acme/1", insert, &invoice{Cents: 2}), "EXISTS"},
