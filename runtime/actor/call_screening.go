@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"runtime/debug"
 	"sync/atomic"
 
 	"connectrpc.com/connect/v2"
@@ -140,8 +139,9 @@ func (s *Shard) runScreening(ctx context.Context, run *screening, isMessage bool
 func (s *Shard) screeningPanicked(run *screening, recovered any) *rpc.Failure {
 	n := s.node
 	s.kind.metrics.Count(telemetry.Panic)
+	p, stack := describePanic(recovered)
 	n.Logger.Error("an inbound interceptor panicked; the operation is refused", "kind", run.info.Kind, "operation", run.info.Operation,
-		"panic", recovered, "stack", string(debug.Stack()))
+		"panic", p, "stack", stack)
 	return rpc.Refuse(connect.CodeInternal, "nothing was done, because an inbound interceptor panicked at %s; its stack is in the log of "+
 		"node %s. If it checks requests, let it pass those of the method %s", run.info.Operation, n.Node, rpc.TaskMethodName)
 }

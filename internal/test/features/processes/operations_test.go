@@ -347,7 +347,9 @@ func origins() map[string]origin {
 			_ = p.Turn("use", func(ctx context.Context, _ *tenantActor) error { return f(ctx) })
 		}),
 		"step": inWorkflow(outside, func(p *cajun.Process[*tenantActor], f func(context.Context) error) {
-			_ = p.With(cajun.StepOptions{Timeout: time.Hour}).Step("use", func(ctx context.Context, _ string) error { return f(ctx) })
+			_ = p.With(cajun.StepOptions{Timeout: time.Hour}).Step("use", func(ctx context.Context, key string) error {
+				return f(context.WithValue(ctx, stepKey{}, key))
+			})
 		}),
 		"transaction": {0, func(w *tenants, _ string, _ tenantPid, f code) {
 			w.Must(cajun.Atomically(w.TB.Context(), w.Client(), func(ctx context.Context) error {
@@ -357,6 +359,9 @@ func origins() map[string]origin {
 		}},
 	}
 }
+
+// stepKey is the context key of the key of a step.
+type stepKey struct{}
 
 // inWorkflow starts Follow with this code, and waits until that calls done.
 func (w *tenants) inWorkflow(key string, code func(p *cajun.Process[*tenantActor], done func())) {
@@ -393,6 +398,10 @@ func (w *tenants) checkOperation(op operation, from origin) {
 	makeAs := func(tenant string) (outbound, inbound int) {
 		return w.passes(sighting(target.Key(), op.what, tenant), func() {
 			from.run(w, tenant, target, func(ctx context.Context, caller cajun.Caller) {
+				key, isStep := ctx.Value(stepKey{}).(string)
+				if isStep && (strings.Contains(op.what, ".Skip") || strings.Contains(op.what, ".Trigger")) {
+					ctx = cajun.WithIdempotencyKey(ctx, key)
+				}
 				revealed, err = op.do(cajun.WithHeader(ctx, "tenant", tenant), w.pid(caller, target.Key()))
 			})
 		})

@@ -36,9 +36,12 @@ var reachIntoGo = map[string][]string{
 	"runtime/call/stream/encoding.go": {memory},
 
 	// The results and errors of steps are stored with their private fields.
-	"runtime/task/process/cause_value.go": {memory},
-	"runtime/task/stepresult/read.go":     {memory},
-	"runtime/task/stepresult/types.go":    {memory},
+	"runtime/call/rpc/cause_value.go":  {memory},
+	"runtime/task/stepresult/read.go":  {memory},
+	"runtime/task/stepresult/types.go": {memory},
+
+	// An error is rebuilt with its type, and a workflow stops if the program has lost that. Only the linker lists the types.
+	"runtime/call/rpc/cause_program.go": {frames, memory},
 
 	// The search for deadlocks finds the step that a goroutine runs.
 	"internal/goroutineid/id.go": {stacks},
