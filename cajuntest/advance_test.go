@@ -196,8 +196,8 @@ func TestAdvanceRetries(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
+		send("outer") // first, because a failing message blocks the later ones of its sender
 		send("letter")
-		send("outer")
 		o.schedule("c", "timer", time.Hour, 0)
 		o.Advance(10 * time.Hour)
 		letters := func() (all []cajun.DeadLetter) {

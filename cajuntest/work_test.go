@@ -29,7 +29,8 @@ import (
 type number = wrapperspb.Int64Value
 
 var (
-	mills  = &cajun.Kind{Name: "test.Mill", Delivery: guarantee.ExactlyOnce}
+	// A mill stays in memory between two retries of a message, so that only Advance itself reads its rows again.
+	mills  = &cajun.Kind{Name: "test.Mill", Delivery: guarantee.ExactlyOnce, IdleTimeout: 10 * time.Minute}
 	grind  = cajun.NewOneWay[*number](mills, "Grind", cajun.MethodOptions{})
 	jam    = cajun.NewOneWay[*number](mills, "Jam", cajun.MethodOptions{})
 	feed   = cajun.NewOneWay[*number](mills, "Feed", cajun.MethodOptions{})
@@ -248,7 +249,7 @@ func TestAdvanceCosts(t *testing.T) {
 	// done is exact. The others are maximums.
 	type costs struct{ done, commits, lists, rows int64 }
 	limits := map[string]costs{
-		"waits of one actor":          {0, 3000, 4000, 20_000},
+		"waits of one actor":          {0, 300, 400, 20_000},
 		"timers of many actors":       {200, 200, 1500, 2500},
 		"monthly timers among others": {36, 36, 600, 1000},
 	}
