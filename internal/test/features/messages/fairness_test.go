@@ -192,7 +192,7 @@ func (d *desks) wantProbes(count int64, slowRuns int) {
 // TestEachSortGetsItsTurn gives an actor a backlog of 40 slow runs, and then 20 quick pieces of another sort from another sender. They wait for
 // one run until they are stored, and for one at each further stage. A workflow has the most stages: its start, its first entry, and its Turn.
 func TestEachSortGetsItsTurn(t *testing.T) {
-	const backlog, probes, mostRuns = 40, 20, 4
+	const backlog, probes, stages = 40, 20, 3
 	for _, busy := range sortsOfWork() {
 		for _, other := range sortsOfWork() {
 			if busy.line == other.line {
@@ -206,6 +206,10 @@ func TestEachSortGetsItsTurn(t *testing.T) {
 					count := probes
 					if other.name == "workflows" { // they run one after the other
 						count = 1
+					}
+					mostRuns := 1 + stages
+					if busy.name == "messages with calls behind them" && other.line == "workflows" {
+						mostRuns += stages // these run in two shares, that of stored work and that of the calls
 					}
 					before := d.slowRuns.Load()
 					d.giveMany(other.give, d.Client(), count, probe)
